@@ -209,7 +209,7 @@ tl::expected<int, std::string> parse_duration_seconds(std::string_view text) {
     at += digits + 1;
   }
   if (seconds == 0) return no_duration(text.empty() ? "is not a duration" : "is zero");
-  if (seconds > a_day) return no_duration("is more than a day");
+  if (seconds > a_day) return no_duration("is longer than the maximum of 24h");
   return static_cast<int>(seconds);
 }
 

@@ -34,9 +34,8 @@ CommandInfo apply_command() {
       .exits = {exit_done,
                 exit_action_failed,
                 {ExitCode::refused,
-                 "a safety rule or --at-most refuses a step, tbx would do other steps than the saved plan has, or tbx "
-                 "stop has "
-                 "stopped the cluster"},
+                 "a safety rule or --at-most refuses a step, tbx would now plan different steps than the saved plan "
+                 "has, or tbx stop has stopped the cluster"},
                 {ExitCode::unobservable, "Hyper-V, Talos or Kubernetes still can't be checked"},
                 exit_not_converged,
                 exit_interrupted}};
@@ -61,22 +60,23 @@ CommandInfo stop_command() {
 }
 
 CommandInfo start_command() {
-  return {.name = "start",
-          .group = change_group,
-          .purpose =
-              "Start the cluster after tbx stop, and wait until etcd, Kubernetes, the nodes and the routes are ready. "
-              "tbx start does not apply changes of the cluster file: for that, run tbx apply afterwards.",
-          .positionals = {spec_argument},
-          .options = with_sim(
-              {{"--yes", "-y", "", ValueKind::text, "do not ask before creating a deleted VM again"}, events_option}),
-          .examples = {{"tbx start cluster.yaml", "also works after a restart of Windows"},
-                       {"tbx start cluster.yaml --sim world.json", "in a rehearsal"}},
-          .exits = {{ExitCode::done, "the cluster runs"},
-                    exit_action_failed,
-                    exit_refused,
-                    exit_unobservable,
-                    exit_not_converged,
-                    exit_interrupted}};
+  return {
+      .name = "start",
+      .group = change_group,
+      .purpose =
+          "Start the cluster after tbx stop, and wait until etcd, Kubernetes, the nodes and the routes are ready. "
+          "tbx start does not apply changes of the cluster file: for that, run tbx apply afterwards.",
+      .positionals = {spec_argument},
+      .options = with_sim(
+          {{"--yes", "-y", "", ValueKind::text, "do not ask before recreating a VM that was deleted"}, events_option}),
+      .examples = {{"tbx start cluster.yaml", "also works after a restart of Windows"},
+                   {"tbx start cluster.yaml --sim world.json", "in a rehearsal"}},
+      .exits = {{ExitCode::done, "the cluster runs"},
+                exit_action_failed,
+                exit_refused,
+                exit_unobservable,
+                exit_not_converged,
+                exit_interrupted}};
 }
 
 CommandInfo destroy_command() {
@@ -102,15 +102,17 @@ CommandInfo scale_command() {
       .name = "scale",
       .group = change_group,
       .purpose = "Change the number of nodes of a pool in the file. Comments and layout of the file stay as they are.",
-      .positionals = {spec_argument,
-                      {.name = "POOL=N",
-                       .kind = ValueKind::text,
-                       .is_repeated = true,
-                       .help = "the pool (controlPlane, worker or its own name) and its new number of nodes"}},
+      .positionals =
+          {spec_argument,
+           {.name = "POOL=N",
+            .kind = ValueKind::text,
+            .is_repeated = true,
+            .help = "the pool (controlPlane, worker, or a pool's name from the file) and its new number of nodes"}},
       .options = with_sim({}),
       .examples = {{"tbx scale cluster.yaml worker=3", "edits the file; then run tbx apply"},
-                   {"tbx scale cluster.yaml controlPlane=3 web=4", "changes both pools, or neither"}},
-      .exits = {{ExitCode::done, "the file was edited, or already has these numbers of nodes"},
+                   {"tbx scale cluster.yaml controlPlane=3 web=4",
+                    "edits two pools; if one edit fails, neither is made"}},
+      .exits = {{ExitCode::done, "the file was edited, or already has these node counts"},
                 {ExitCode::failed, "the input is wrong, the pool does not exist, or the file can't be edited safely"},
                 {ExitCode::refused, "a node is protected, or no control plane would be left"}}};
 }
@@ -143,21 +145,22 @@ CommandInfo adopt_command() {
       .positionals = {},
       .options = with_sim(
           {{"--talosconfig", "", "FILE", ValueKind::file,
-            "the talosconfig that opens the cluster; a simulated one needs none [TALOSCONFIG, "
+            "the talosconfig that gives access to the cluster; a simulated one needs none [TALOSCONFIG, "
             "_out/talosconfig, talosconfig or ~/.talos/config]"},
            {"--undo", "", "SPEC", ValueKind::file,
             "stop managing the cluster of this file, and restore the notes that its VMs had before tbx adopt"},
            {"--yes", "-y", "", ValueKind::text,
             "do not ask for confirmation. Without a terminal to ask in, tbx changes nothing unless you add --yes"}}),
-      .examples = {{"tbx adopt", "run it in the folder of the scripts that made the cluster"},
+      .examples = {{"tbx adopt", "run it in the folder that has the cluster's talosconfig"},
                    {"tbx adopt --talosconfig clusters/lab/talosconfig", ""},
                    {"tbx adopt --undo lab/cluster.yaml", ""}},
-      .exits = {{ExitCode::done, "tbx took over the cluster, or undid that, or only showed what it found"},
-                {ExitCode::failed,
-                 "there is no talosconfig or no talosctl, something could not be saved, or you answered no"},
-                {ExitCode::refused, "tbx can't take over the cluster, or can't undo that"},
-                exit_unobservable,
-                exit_interrupted}};
+      .exits = {
+          {ExitCode::done, "the cluster was taken over, the takeover was undone, or tbx only listed what it found"},
+          {ExitCode::failed,
+           "there is no talosconfig or no talosctl, something could not be saved, or you answered no"},
+          {ExitCode::refused, "tbx can't take over the cluster, or can't undo the takeover"},
+          exit_unobservable,
+          exit_interrupted}};
 }
 
 }  // namespace

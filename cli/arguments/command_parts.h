@@ -40,7 +40,7 @@ inline const OptionInfo at_most_option{
     "",
     "IMPACT",
     ValueKind::choice,
-    "refuse the plan if a step disturbs more than this: none, in-place, restart or disruptive [no limit]",
+    "refuse the plan if a step has a higher impact than this: none, in-place, restart or disruptive [no limit]",
     {"none", "in-place", "restart", "disruptive"}};
 
 /// Adds the options that all commands share which look at a cluster: --sim and those around it.

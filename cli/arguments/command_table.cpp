@@ -40,7 +40,7 @@ CommandInfo validate_command() {
                            .is_required = false,
                            .is_repeated = true,
                            .is_of_folder = true,
-                           .help = "the cluster's YAML file, or several [the one in this folder]"}},
+                           .help = "one or more cluster YAML files [the one in this folder]"}},
           .options = {},
           .examples = {{"tbx validate cluster.yaml", ""}, {"tbx validate clusters/*/cluster.yaml", "several"}},
           .exits = {{ExitCode::done, "all files are valid"}, {ExitCode::failed, "a file is invalid or can't be read"}}};
@@ -62,38 +62,39 @@ CommandInfo schema_command() {
 }
 
 CommandInfo plan_command() {
-  return {.name = "plan",
-          .group = look_group,
-          .purpose =
-              "Show what tbx apply would do to make the cluster match its file, or show a saved plan again. Changes "
-              "nothing.",
-          .positionals = {{.name = "SPEC|PLANFILE",
-                           .is_required = false,
-                           .is_of_folder = true,
-                           .help = "the cluster's YAML file [the one in this folder], or a plan that --output saved"}},
-          .options = with_sim(
-              {format_option("text, json, markdown, dot or html [text]", {"text", "json", "markdown", "dot", "html"}),
-               {"--output", "-o", "PLANFILE", ValueKind::file,
-                "also save the plan in PLANFILE, for a review and for tbx apply PLANFILE"},
-               {"--detailed-exitcode", "", "", ValueKind::text, "exit with 2 when there are changes"},
-               {"--from", "", "SNAPSHOT", ValueKind::file,
-                "plan from a snapshot that tbx observe saved, not from the present state"},
-               at_most_option}),
-          .examples = {{"tbx plan cluster.yaml", "what an apply would do"},
-                       {"tbx plan cluster.yaml -o plan.json", "for a review; then run tbx apply plan.json"},
-                       {"tbx plan cluster.yaml --detailed-exitcode", "for a pipeline"},
-                       {"tbx plan cluster.yaml --format dot | dot -Tsvg -o plan.svg", "as a picture"},
-                       {"tbx plan cluster.yaml --format html > plan.html", "as a page for the browser"},
-                       {"tbx plan cluster.yaml --from snapshot.json", "from a saved snapshot"},
-                       {"tbx plan cluster.yaml --at-most restart",
-                        "exits with 3 if a step has a higher impact than a restart"},
-                       {"tbx plan plan.json", "shows a saved plan again"},
-                       {"tbx plan cluster.yaml --sim world.json", "as a rehearsal, in a simulated world"}},
-          .exits = {{ExitCode::done, "the plan was made; with --detailed-exitcode: it has no changes"},
-                    exit_failed,
-                    {ExitCode::changes, "with --detailed-exitcode: the plan has changes"},
-                    {ExitCode::refused, "a safety rule or --at-most refused a step"},
-                    exit_unobservable}};
+  return {
+      .name = "plan",
+      .group = look_group,
+      .purpose =
+          "Show what tbx apply would do to make the cluster match its file, or show a saved plan again. Changes "
+          "nothing.",
+      .positionals = {{.name = "SPEC|PLANFILE",
+                       .is_required = false,
+                       .is_of_folder = true,
+                       .help = "the cluster's YAML file [the one in this folder], or a plan that --output saved"}},
+      .options = with_sim(
+          {format_option("text, json, markdown, dot or html [text]", {"text", "json", "markdown", "dot", "html"}),
+           {"--output", "-o", "PLANFILE", ValueKind::file,
+            "also save the plan in PLANFILE, for a review and for tbx apply PLANFILE"},
+           {"--detailed-exitcode", "", "", ValueKind::text, "exit with 2 when there are changes"},
+           {"--from", "", "SNAPSHOT", ValueKind::file,
+            "plan from a snapshot that tbx observe saved, not from the present state"},
+           at_most_option}),
+      .examples = {{"tbx plan cluster.yaml", "what an apply would do"},
+                   {"tbx plan cluster.yaml -o plan.json", "saves the plan for review; then run tbx apply plan.json"},
+                   {"tbx plan cluster.yaml --detailed-exitcode", "for a pipeline"},
+                   {"tbx plan cluster.yaml --format dot | dot -Tsvg -o plan.svg", "as a picture"},
+                   {"tbx plan cluster.yaml --format html > plan.html", "as a page for the browser"},
+                   {"tbx plan cluster.yaml --from snapshot.json", "from a saved snapshot"},
+                   {"tbx plan cluster.yaml --at-most restart",
+                    "exits with 3 if a step has a higher impact than a restart"},
+                   {"tbx plan plan.json", "shows a saved plan again"},
+                   {"tbx plan cluster.yaml --sim world.json", "as a rehearsal, in a simulated world"}},
+      .exits = {{ExitCode::done, "the plan was made; with --detailed-exitcode: it has no changes"},
+                exit_failed,
+                {ExitCode::changes, "with --detailed-exitcode: the plan has changes"},
+                {ExitCode::refused, "a safety rule or --at-most refused a step"},
+                exit_unobservable}};
 }
 
 CommandInfo explain_command() {
@@ -114,7 +115,8 @@ CommandInfo explain_command() {
           .examples = {{"tbx explain cluster.yaml leave-etcd/ha-cp-03", "an action"},
                        {"tbx explain cluster.yaml bootstrap",
                         "the beginning of an ID is enough, if only one action has it"},
-                       {"tbx explain cluster.yaml etcd-quorum", "a safety rule: a plan shows its name in brackets"},
+                       {"tbx explain cluster.yaml etcd-quorum",
+                        "explains a safety rule; plans show rule names in brackets"},
                        {"tbx explain cluster.yaml controlPlane.memory", "a key of the file"}},
           .exits = {{ExitCode::done, "explained"},
                     {ExitCode::failed, "the input is wrong, or there is no such action, safety rule or key"},
@@ -123,44 +125,43 @@ CommandInfo explain_command() {
 }
 
 CommandInfo drift_command() {
-  return {
-      .name = "drift",
-      .group = look_group,
-      .purpose = "Compare the cluster with its file, field by field.",
-      .positionals = {spec_argument},
-      .options = with_sim(
-          {format_option("text, json, markdown, junit or html [text]", {"text", "json", "markdown", "junit", "html"}),
-           {"--from", "", "SNAPSHOT", ValueKind::file,
-            "compare a snapshot that tbx observe saved, not the present state"},
-           {"--ignore-edits", "", "", ValueKind::text,
-            "compare with the file as it was applied last, not with edits that wait for an apply"}}),
-      .examples = {{"tbx drift cluster.yaml", ""},
-                   {"tbx drift cluster.yaml --ignore-edits", "only what changed in the cluster"},
-                   {"tbx drift cluster.yaml --format json", "for a pipeline"},
-                   {"tbx drift cluster.yaml --format junit > drift.xml", "for a CI server"}},
-      .exits = {{ExitCode::done, "no field differs"},
-                exit_failed,
-                {ExitCode::changes, "some fields differ"},
-                exit_refused,
-                exit_unobservable}};
+  return {.name = "drift",
+          .group = look_group,
+          .purpose = "Compare the cluster with its file, field by field.",
+          .positionals = {spec_argument},
+          .options = with_sim({format_option("text, json, markdown, junit or html [text]",
+                                             {"text", "json", "markdown", "junit", "html"}),
+                               {"--from", "", "SNAPSHOT", ValueKind::file,
+                                "compare a snapshot that tbx observe saved, not the present state"},
+                               {"--ignore-edits", "", "", ValueKind::text,
+                                "compare with the last applied version of the file, and ignore later edits"}}),
+          .examples = {{"tbx drift cluster.yaml", ""},
+                       {"tbx drift cluster.yaml --ignore-edits",
+                        "shows changes made in the cluster, not edits to the file"},
+                       {"tbx drift cluster.yaml --format json", "for a pipeline"},
+                       {"tbx drift cluster.yaml --format junit > drift.xml", "for a CI server"}},
+          .exits = {{ExitCode::done, "no field differs"},
+                    exit_failed,
+                    {ExitCode::changes, "some fields differ"},
+                    exit_refused,
+                    exit_unobservable}};
 }
 
 CommandInfo status_command() {
-  return {
-      .name = "status",
-      .group = look_group,
-      .purpose =
-          "Show how the cluster is. Three lines are enough if all is well; otherwise, and with --details, tbx status "
-          "lists machines, etcd, nodes, addons and dashboards.",
-      .positionals = {spec_argument},
-      .options = with_sim(
-          {{"--details", "", "", ValueKind::text, "list everything, even if all is well"},
-           {"--watch", "-w", "", ValueKind::text, "renew the text in place until you press Ctrl-C; needs a terminal"},
-           format_option("text, json or html [text]", {"text", "json", "html"})}),
-      .examples = {{"tbx status cluster.yaml", ""},
-                   {"tbx status cluster.yaml --watch", "while you wait for something"},
-                   {"tbx status cluster.yaml --format html > status.html", "as a page for the browser"}},
-      .exits = {exit_done, exit_failed, exit_unobservable}};
+  return {.name = "status",
+          .group = look_group,
+          .purpose =
+              "Show the status of the cluster, in three lines if all is well. If something is wrong, or with "
+              "--details, tbx status lists machines, etcd, nodes, addons and dashboards.",
+          .positionals = {spec_argument},
+          .options = with_sim(
+              {{"--details", "", "", ValueKind::text, "list everything, even if all is well"},
+               {"--watch", "-w", "", ValueKind::text, "refresh the output until you press Ctrl-C; needs a terminal"},
+               format_option("text, json or html [text]", {"text", "json", "html"})}),
+          .examples = {{"tbx status cluster.yaml", ""},
+                       {"tbx status cluster.yaml --watch", "refreshes the status, for example while a node starts"},
+                       {"tbx status cluster.yaml --format html > status.html", "as a page for the browser"}},
+          .exits = {exit_done, exit_failed, exit_unobservable}};
 }
 
 CommandInfo observe_command() {

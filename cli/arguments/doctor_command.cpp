@@ -15,7 +15,7 @@ CommandInfo doctor_command() {
           .options = with_sim({format_option("text or json [text]", {"text", "json"}),
                                {"--report", "", "ARCHIVE", ValueKind::file,
                                 "write a .tar.gz for a bug report: the problems found, versions, logs and the state of "
-                                "the cluster, without secrets and names"}}),
+                                "the cluster. Secrets are removed, and names of people and computers are replaced"}}),
           .examples = {{"tbx doctor", "before the first cluster"},
                        {"tbx doctor cluster.yaml", "also checks whether this cluster fits on the host"},
                        {"tbx doctor cluster.yaml --format json | ConvertFrom-Json", "for a script"},

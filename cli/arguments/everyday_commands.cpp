@@ -12,8 +12,9 @@ CommandInfo list_command() {
       .name = "list",
       .group = look_group,
       .purpose =
-          "List the clusters that tbx made on this host: whether they run or are asleep, their memory and disks, the "
-          "versions of the last apply, and the file that each cluster was made from.",
+          "List the clusters that tbx made on this host: whether they are running or stopped (\"asleep\" after tbx "
+          "stop), their memory and disks, the versions of the last apply, and the file that each cluster was made "
+          "from.",
       .positionals = {},
       .options = with_sim({format_option("text or json [text]", {"text", "json"})}),
       .examples = {{"tbx list", ""},
@@ -66,11 +67,9 @@ CommandInfo notify_command() {
           .group = look_group,
           .purpose =
               "Choose who gets the messages of tbx watch: a channel in Slack, Teams or Discord, a phone by ntfy, a "
-              "server of "
-              "your own, or this computer. Without an option, tbx notify lists them. Whoever knows the address of a "
-              "channel "
-              "can write there, so tbx reads it from stdin, saves it where only you can read it, and shows only the "
-              "server's name.",
+              "server of your own, or this computer. Without an option, tbx notify lists them. Anyone who knows a "
+              "channel's webhook address can post to the channel, so tbx reads the address from stdin, saves it where "
+              "only you can read it, and shows only the server's name.",
           .positionals = {spec_argument},
           .options = {{"--add", "", "", ValueKind::text,
                        "add a receiver: tbx asks for its address, or reads it from stdin"},
@@ -78,14 +77,14 @@ CommandInfo notify_command() {
                        "",
                        "KIND",
                        ValueKind::choice,
-                       "what the address belongs to, if tbx can't tell from the address; toast is a Windows "
-                       "notification, and needs no address",
+                       "the kind of receiver, if tbx can't tell from the address; toast is a Windows notification, and "
+                       "needs no address",
                        {"slack", "teams", "discord", "ntfy", "webhook", "toast"}},
                       {"--remove", "", "RECEIVER", ValueKind::text,
                        "remove the receiver with this name; tbx notify lists the names"},
                       {"--test", "", "", ValueKind::text, "send a test message to all receivers"},
                       sim_option},
-          .examples = {{"tbx notify cluster.yaml --add", "asks for the address, and does not show it"},
+          .examples = {{"tbx notify cluster.yaml --add", "asks for the receiver's URL, and hides it as you type"},
                        {"tbx notify cluster.yaml --add --kind toast", "notifications on this computer"},
                        {"tbx notify cluster.yaml --test", "tries them"},
                        {"tbx notify cluster.yaml --remove hooks.slack.com", ""}},

@@ -99,7 +99,7 @@ const std::vector<OtherWords>& other_options() {
       {"json yaml", "tbx observe cluster.yaml prints the state of the cluster as JSON"},
       {"f file filename config spec", "write the file's name without an option: tbx apply cluster.yaml"},
       {"dry-run dryrun whatif what-if check noop", "tbx plan cluster.yaml shows what an apply would do"},
-      {"watch w follow", "tbx status cluster.yaml --watch shows how the cluster is, again and again"},
+      {"watch w follow", "tbx status cluster.yaml --watch shows the status of the cluster, and keeps it up to date"},
       {"v vv vvv verbose debug trace", "--log FILE logs each call of another program", "--log"},
       {"v vv vvv verbose debug trace", "this command has no verbose output"},
       {"out", "write --output FILE", "--output"},

@@ -166,12 +166,12 @@ Failure sort_extras(const CommandInfo& command, std::vector<std::string> extras,
   extras.insert(extras.end(), rest.begin(), rest.end());
   const bool may_lack_spec = !command.positionals.empty() && command.positionals.front().is_of_folder;
   if (may_lack_spec && std::ranges::find(extras, "") != extras.end()) {
-    return "an argument is empty: is a variable not set?";
+    return "an argument is empty: check whether it comes from a shell variable that is not set";
   }
   if (leaves_out_spec(command, extras)) extras.insert(extras.begin(), "");
   const bool is_repeated = !command.positionals.empty() && command.positionals.back().is_repeated;
   if (!takes_rest(command) && !is_repeated && extras.size() > command.positionals.size()) {
-    return fmt::format("{} is one argument too many", in_quotes(extras[command.positionals.size()]));
+    return fmt::format("{} is an unexpected extra argument", in_quotes(extras[command.positionals.size()]));
   }
   parsed.positionals = std::move(extras);
   return judge_positionals(command, parsed);

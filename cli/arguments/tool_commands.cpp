@@ -9,12 +9,12 @@ CommandInfo tools_command() {
           .group = tool_group,
           .purpose =
               "Show which tools the cluster needs and which are installed: talosctl, kubectl and helm. With --install, "
-              "tbx downloads the right releases from their makers into a folder of its own, and uses them from there.",
+              "tbx downloads the matching official releases into its own folder, and runs them from there.",
           .positionals = {spec_argument},
-          .options =
-              with_sim({{"--install", "", "", ValueKind::text,
-                         "download each tool that is missing or does not fit; without --install, tbx downloads none"},
-                        format_option("text or json [text]", {"text", "json"})}),
+          .options = with_sim(
+              {{"--install", "", "", ValueKind::text,
+                "download each tool that is missing or has the wrong version; without --install, tbx downloads none"},
+               format_option("text or json [text]", {"text", "json"})}),
           .examples = {{"tbx tools cluster.yaml", "what is needed, and what is installed"},
                        {"tbx tools cluster.yaml --install", "downloads what is missing"}},
           .exits = {{ExitCode::done, "all three tools are installed, in versions that fit the cluster"},
@@ -24,26 +24,26 @@ CommandInfo tools_command() {
 }
 
 CommandInfo fetch_command() {
-  return {.name = "fetch",
-          .group = tool_group,
-          .purpose =
-              "Download in advance what new nodes need: the boot image, the charts, and all container images, which go "
-              "onto one ISO that the new VMs mount. tbx apply then uses these files. With --bundle and --from you can "
-              "carry them to a computer without a network.",
-          .positionals = {spec_argument},
-          .options = with_sim(
-              {{"--bundle", "", "FILE", ValueKind::file,
-                "also pack everything into this file, including talosctl, kubectl and helm"},
-               {"--from", "", "FILE", ValueKind::file,
-                "unpack a file that --bundle wrote; it contains programs, so take it only from somebody you trust"}}),
-          .examples = {{"tbx fetch cluster.yaml", "before the first apply, while you are still editing the file"},
-                       {"tbx fetch cluster.yaml --bundle lab.cpio", "on a computer with a network"},
-                       {"tbx fetch cluster.yaml --from lab.cpio", "on the computer without a network"}},
-          .exits = {
-              {ExitCode::done, "everything is on this computer"},
-              {ExitCode::failed, "the input is wrong, or a download failed: run the same command again to continue it"},
-              exit_unobservable,
-              exit_interrupted}};
+  return {
+      .name = "fetch",
+      .group = tool_group,
+      .purpose =
+          "Download in advance what new nodes need: the boot image, the charts, and all container images, which go "
+          "onto one ISO that the new VMs mount. tbx apply then uses these files. With --bundle and --from you can "
+          "carry them to a computer without a network.",
+      .positionals = {spec_argument},
+      .options = with_sim(
+          {{"--bundle", "", "FILE", ValueKind::file,
+            "also pack everything into this file, including talosctl, kubectl and helm"},
+           {"--from", "", "FILE", ValueKind::file,
+            "unpack a file that --bundle wrote; it contains programs, so take it only from somebody you trust"}}),
+      .examples = {{"tbx fetch cluster.yaml", "before the first apply, while you are still editing the file"},
+                   {"tbx fetch cluster.yaml --bundle lab.cpio", "on a computer with a network"},
+                   {"tbx fetch cluster.yaml --from lab.cpio", "on the computer without a network"}},
+      .exits = {{ExitCode::done, "everything that new nodes need is downloaded"},
+                {ExitCode::failed, "the input is wrong, or a download failed; the next run resumes a failed download"},
+                exit_unobservable,
+                exit_interrupted}};
 }
 
 CommandInfo simulate_command() {
@@ -69,7 +69,8 @@ CommandInfo simulate_command() {
                    {"tbx simulate cluster.yaml --seed 17 --runs 1 --faults 0.1", "repeats one run exactly"}},
       .exits = {{ExitCode::done, "every run converged"},
                 {ExitCode::failed,
-                 "the input or the command line is wrong, or a safety rule was broken, which is a bug in tbx"},
+                 "the input or the command line is wrong; or tbx violated one of its own safety rules (a bug: please "
+                 "report it)"},
                 {ExitCode::not_converged, "a run did not converge"},
                 exit_interrupted}};
 }

@@ -61,7 +61,8 @@ tl::expected<WatchArguments, std::string> parse_watch(const ParsedWords& words, 
                        .sends_metrics = words.has("--send-metrics")};
   if (words.has("--env") && watch.branch.empty()) {
     return tl::unexpected<std::string>(
-        "--env works only together with --branch: without --branch, the file may use every environment variable");
+        "--env lists the environment variables that a file from --branch may read. A local file may read all of them, "
+        "so leave out --env");
   }
   if (words.has("--may")) watch.limits.may = enum_value<Impact>(words.value("--may"));
   if (words.has("--between")) {
@@ -82,7 +83,7 @@ tl::expected<WatchArguments, std::string> parse_watch(const ParsedWords& words, 
     watch.every_minutes = *minutes;
   }
   if (watch.is_once && watch.sends_metrics) {
-    return tl::unexpected<std::string>("--send-metrics does not work with --once, which ends after one check");
+    return tl::unexpected<std::string>("--send-metrics does not work with --once, which exits after one check");
   }
   if (watch.sends_metrics && !watch.sim.file.empty()) {
     return tl::unexpected<std::string>(
@@ -95,7 +96,7 @@ tl::expected<WatchArguments, std::string> parse_watch(const ParsedWords& words, 
           fmt::format("--port takes a number from 1 to {}, not {}", highest_port, in_quotes(words.value("--port"))));
     }
     if (watch.is_once)
-      return tl::unexpected<std::string>("--port does not work with --once, which ends after one check");
+      return tl::unexpected<std::string>("--port does not work with --once, which exits after one check");
     watch.port = *port;
   }
   if (words.has("--once") + words.has("--install") + words.has("--uninstall") > 1) {
@@ -136,20 +137,20 @@ CommandInfo watch_command() {
            {"--send-metrics", "", "", ValueKind::text, "send the metrics to the Prometheus of the cluster each minute"},
            {"--every", "", "MINUTES", ValueKind::number, "minutes between two checks of the cluster [5]"},
            {"--once", "", "", ValueKind::text,
-            "check once, then end, for cron and other schedulers; --every tells tbx how often they run it"},
+            "check once, then exit, for cron and other schedulers; --every tells tbx how often they run it"},
            {"--install", "", "", ValueKind::text,
-            "have this computer run tbx watch with the other options whenever you are logged in"},
+            "start tbx watch at every login, with the options given in this command"},
            {"--uninstall", "", "", ValueKind::text, "stop the watch that --install set up, and remove it"}}),
       .examples = {{"tbx watch cluster.yaml", "says what is wrong; changes nothing"},
                    {"tbx watch cluster.yaml --branch main --may in-place", "applies what was merged"},
                    {"tbx watch cluster.yaml --branch main --may restart --between 22:00-06:00", "at night"},
-                   {"tbx watch cluster.yaml --port 9880", "with a page for the browser"},
+                   {"tbx watch cluster.yaml --port 9880", "also shows the cluster's status in the browser"},
                    {"tbx watch cluster.yaml --branch main --push --install",
-                    "from now on, also after a restart of this computer"},
+                    "keeps watching in the background, and starts again at every login"},
                    {"tbx watch cluster.yaml --once --every 15",
                     "for a scheduler that runs this command every 15 minutes"}},
       .exits = {
-          {ExitCode::done, "with --once: the cluster was checked, whatever tbx found"}, exit_failed, exit_interrupted}};
+          {ExitCode::done, "with --once: the check ran, even if it found problems"}, exit_failed, exit_interrupted}};
 }
 
 }  // namespace tbx

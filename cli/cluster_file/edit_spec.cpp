@@ -54,7 +54,7 @@ Observed look_at_host(const SpecFile& file, const Streams& streams) {
     say_warning(streams, outside.error().message);
     return {};
   }
-  const Patience patience(streams, fmt::format("Looking at the machines of {} ...", file.spec.name));
+  const Patience patience(streams, fmt::format("Checking the machines of {} ...", file.spec.name));
   Observed found = look((*outside)->only({System::hyperv}), file.spec);
   return found.credentials.cluster_id.empty() ? Observed() : std::move(found);
 }
@@ -150,7 +150,7 @@ ExitCode edit_spec(const SpecFile& file, const std::vector<PoolNumbers>& wanted,
   if (!edited) return fail(file, edited.error(), streams);
   say_problems(streams, edited->loaded.problems, edited->loaded.sources);
   if (edited->changes.empty()) {
-    streams.out << fmt::format("{} already has these numbers of nodes: nothing was changed.\n", file.name);
+    streams.out << fmt::format("{} already has these node counts: nothing was changed.\n", file.name);
     return ExitCode::done;
   }
   streams.out << changes_text(file, edited->changes, streams)

@@ -88,7 +88,7 @@ void show_what_is_left(const Session& session, const Streams& streams) {
 ExitCode take_over(const Candidate& candidate, const AdoptArguments& arguments, const Streams& streams) {
   if (const Status saved = save(candidate, arguments, streams); !saved) {
     say_error(streams, saved.error());
-    say(streams, "Nothing in the cluster and on its VMs was changed.");
+    say(streams, "Nothing was changed in the cluster or on its VMs.");
     return ExitCode::failed;
   }
   std::optional<Session> session =
@@ -168,7 +168,8 @@ ExitCode take_over_some(const FoundClusters& found, const HostState& host, const
   }
   ExitCode exit = ExitCode::done;
   for (const Candidate& candidate : candidates) {
-    const std::string question = fmt::format("Take {} over? It goes on running.", candidate.cluster.name);
+    const std::string question =
+        fmt::format("Let tbx manage the cluster {}? The cluster keeps running.", candidate.cluster.name);
     const ExitCode ended =
         is_agreed || is_confirmed(streams, question) ? take_over(candidate, arguments, streams) : ExitCode::failed;
     exit = ended == ExitCode::done ? exit : ended;

@@ -36,7 +36,8 @@ bool loses_data(const Plan& plan) {
 std::string question_about(const Plan& plan, const Session& session) {
   return fmt::format("{}Apply {}{}{}?", loses_data(plan) ? "This deletes data. " : "",
                      plan.actions.size() == 1 ? "this action" : fmt::format("these {} actions", plan.actions.size()),
-                     plan.complete() ? "" : ", and the steps that tbx can plan only after them", in_world(session));
+                     plan.complete() ? "" : ", and any further steps that tbx can plan only afterwards",
+                     in_world(session));
 }
 
 /// In a script with an empty variable, this command may have meant another file, or a plan that was reviewed.
@@ -161,7 +162,7 @@ ExitCode apply_plan(const Session& session, FirstPlan first, const ApplyArgument
 ExitCode run_command(const ApplyArguments& arguments, Streams& streams) {
   if (!is_saved_plan(arguments.spec)) return apply_spec(arguments, streams);
   if (arguments.replace.empty()) return apply_saved_plan(arguments, streams);
-  say_error(streams, "--replace does not work with a saved plan, which tbx applies as it is: apply the cluster's file");
+  say_error(streams, "--replace can't change a saved plan: use it with the cluster's file");
   return ExitCode::failed;
 }
 

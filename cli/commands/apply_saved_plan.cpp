@@ -28,7 +28,8 @@ std::vector<Moved> missing_files(const SavedPlan& saved, const std::string& spec
   std::vector<Moved> missing;
   const auto look_for = [&](const std::filesystem::path& path) {
     std::error_code ignored;
-    if (!std::filesystem::exists(path, ignored)) missing.push_back({text_from_path(path), "existed, and is gone now"});
+    if (!std::filesystem::exists(path, ignored))
+      missing.push_back({text_from_path(path), "existed when the plan was made, and is gone now"});
   };
   const std::filesystem::path spec = path_from_text(spec_file);
   look_for(spec);
@@ -62,7 +63,7 @@ ExitCode refuse(const std::vector<Moved>& moved, const ApplyArguments& arguments
 /// `moved`: what may be the reason.
 ExitCode refuse(const std::vector<OtherStep>& steps, const std::vector<Moved>& moved, const ApplyArguments& arguments,
                 const std::string& spec_file, const Streams& streams) {
-  say_error(streams, fmt::format("{} can't be applied: tbx would now do other steps", arguments.spec));
+  say_error(streams, fmt::format("{} can't be applied: tbx would now plan different steps", arguments.spec));
   std::vector<Moved> shown;
   for (const OtherStep& step : steps) shown.push_back({step.id, step.how});
   const TextStyle style = style_of(streams, streams.err_terminal);

@@ -46,7 +46,7 @@ std::optional<ClusterOnHost> known_by_name_alone(const ClusterSpec& spec, const 
 /// What somebody would lose whose cluster only has the same name.
 std::string loss_text(const ClusterOnHost& cluster) {
   std::string text = fmt::format(
-      "\ntbx has no secrets.yaml of the cluster {}, so it can't tell whether the cluster is yours. You would lose:\n",
+      "\ntbx has no secrets.yaml for the cluster {}, so it can't tell whether the cluster is yours. You would lose:\n",
       cluster.name);
   for (const Machine* machine : cluster.machines) {
     text += fmt::format("  - {}: {}, {} of memory\n", printable(machine->name),
@@ -87,9 +87,9 @@ ExitCode agree_to_lose(const ClusterOnHost& cluster, const Session& session, Que
   if (question == Question::answered_yes || !can_ask(streams) || id.empty()) {
     say_error(streams,
               fmt::format(
-                  "tbx has no secrets.yaml of the cluster {}, so it may be somebody else's, and --yes is not enough to "
-                  "delete it. If this is not the cluster that you mean, change metadata.name. To delete it, copy its "
-                  "secrets.yaml into {}, or run tbx destroy without --yes in a terminal and type the cluster's ID",
+                  "tbx has no secrets.yaml for the cluster {}, so it may be somebody else's, and --yes is not enough "
+                  "to delete it. If this is not the cluster that you mean, change metadata.name. To delete it, copy "
+                  "its secrets.yaml into {}, or run tbx destroy without --yes in a terminal and type the cluster's ID",
                   cluster.name, shown_path(session.folder)));
     say(streams, "Nothing was deleted.");
     return ExitCode::refused;
@@ -122,7 +122,7 @@ std::string proof_text(const ConvergeResult& result, const Session& session) {
 /// `nameless`: a cluster of which only the name is known; the user may mean another one of that name.
 ExitCode refuse(const Plan& plan, const std::optional<ClusterOnHost>& nameless, const Streams& streams) {
   if (nameless) {
-    say_error(streams, fmt::format("this host has a cluster named {}{}, and tbx has no secrets.yaml of it. If this is "
+    say_error(streams, fmt::format("this host has a cluster named {}{}, and tbx has no secrets.yaml for it. If this is "
                                    "the cluster that you mean, put its secrets.yaml back into its folder below _out. "
                                    "If not, give your cluster another name (metadata.name)",
                                    nameless->name, where_it_was_made(nameless->made_from)));

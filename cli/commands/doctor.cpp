@@ -80,7 +80,8 @@ bool write_report(const DoctorArguments& arguments, const Seen& seen, const Stre
     say_error(streams, written.error());
     return false;
   }
-  say(streams, fmt::format("Wrote {0}, without secrets and names. Read it before you attach it to a bug report:\n"
+  say(streams, fmt::format("Wrote {0}. Secrets are removed, and names of people and computers are replaced. Read the "
+                           "file before you attach it to a bug report:\n"
                            "  tar -xOf {0}",
                            arguments.report));
   return true;

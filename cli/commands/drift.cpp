@@ -96,8 +96,8 @@ Result<Drift> drift_between(const Compared& compared, const DriftArguments& argu
   if (compared.applied) return drift_of(plan_for(*compared.applied));
   if (!arguments.from.empty()) {
     return failure(ErrorKind::rejected,
-                   "--ignore-edits does not work with --from: a snapshot does not say what was "
-                   "applied last");
+                   "--ignore-edits does not work with --from: the output of tbx observe does not say which file was "
+                   "applied last. Leave out one of the two options");
   }
   return failure(
       ErrorKind::rejected,

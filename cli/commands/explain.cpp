@@ -64,7 +64,7 @@ tl::expected<SpecValue, std::string> default_deadline(const std::string& kind) {
     if (traits.name == kind) return SpecValue{json_text(duration_text(traits.deadline_seconds)), "the default"};
     known.emplace_back(traits.name);
   }
-  return tl::unexpected(fmt::format("{} is no kind of action{}", in_quotes(kind), did_you_mean(kind, known)));
+  return tl::unexpected(fmt::format("{} is not a kind of action{}", in_quotes(kind), did_you_mean(kind, known)));
 }
 
 bool is_unset_deadline(const SpecPlace& place) {

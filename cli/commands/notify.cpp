@@ -87,10 +87,11 @@ ExitCode add(Place place, const NotifyArguments& arguments, Streams& streams) {
   }
   if (made->address.starts_with("http://")) {
     say_warning(streams,
-                fmt::format("messages to {} are not encrypted on their way: use https:// if it can", host_of(*made)));
+                fmt::format("messages to {} are not encrypted in transit: use https:// if the server supports it",
+                            host_of(*made)));
   }
   if (!made->secret.empty()) {
-    say(streams, "Your server can check with this secret that a message is from tbx (standardwebhooks.com):");
+    say(streams, "Your server can use this secret to verify that a message is from tbx (standardwebhooks.com):");
     streams.out << made->secret << '\n' << std::flush;
   }
   say(streams, fmt::format("{} ({}) gets messages about {} from now on. To try it, run {}", host_of(*made),

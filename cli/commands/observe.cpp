@@ -16,7 +16,8 @@ namespace tbx {
 
 ExitCode run_command(const ObserveArguments& arguments, Streams& streams) {
   if (!arguments.output.empty() && is_same_file(arguments.output, arguments.spec)) {
-    say_error(streams, fmt::format("{} is the cluster's own file: use another name", arguments.output));
+    say_error(streams, fmt::format("the output would overwrite the cluster file {}: choose another name for the output",
+                                   arguments.output));
     return ExitCode::failed;
   }
   const std::optional<Session> session =

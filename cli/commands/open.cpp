@@ -102,7 +102,7 @@ std::string why_asleep(const ClusterSpec& spec, const OpenArguments& arguments, 
                        const Streams& streams) {
   const Result<std::unique_ptr<Outside>> outside = wire(arguments.sim, spec, folder, "tbx open");
   if (!outside) return "";
-  const Patience patience(streams, fmt::format("Looking whether {} is stopped ...", spec.name));
+  const Patience patience(streams, fmt::format("Checking whether {} is stopped ...", spec.name));
   const Observed found = look((*outside)->only({System::hyperv}), spec);
   const Ownership ours(spec, found);
   return is_asleep(ours) ? asleep_text(ours, arguments.spec + sim_words(arguments.sim)) : "";

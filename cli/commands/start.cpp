@@ -66,7 +66,7 @@ ExitCode run_command(const StartArguments& arguments, Streams& streams) {
   if (!plan.converged()) {
     streams.out << plan_text(plan, spec, streams, session->is_rehearsal() ? HostTimes() : read_host_times())
                 << std::flush;
-    const std::string text = fmt::format("Start {}, and create its deleted VMs again?", spec.name);
+    const std::string text = fmt::format("Start {}, and recreate its deleted VMs?", spec.name);
     if (needs_agreement(plan) && !is_agreed(plan, arguments.question, text, streams)) return ExitCode::failed;
     auto result = change(*session,
                          {.planner = make_wake_plan,

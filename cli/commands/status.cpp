@@ -75,10 +75,9 @@ std::chrono::seconds rest_after(std::chrono::steady_clock::duration look) {
 /// Until Ctrl-C, which ends the program, or until nobody reads the text any more.
 ExitCode renew(Session& session, const StatusArguments& arguments, Streams& streams) {
   if (!streams.out_terminal.live) {
-    say_error(streams,
-              fmt::format("--watch renews its text in place, so it needs a terminal. Without a terminal, run tbx "
-                          "status {} again and again, or get a message when something is wrong: tbx watch {}",
-                          words_of(arguments), words_of(arguments)));
+    say_error(streams, fmt::format("--watch refreshes the screen, so it needs a terminal. Without a terminal, run tbx "
+                                   "status {} in a loop. Or, to get a message when something is wrong: tbx watch {}",
+                                   words_of(arguments), words_of(arguments)));
     return ExitCode::failed;
   }
   const auto hidden_cursor = streams.err_terminal.live ? std::make_unique<HideCursor>() : nullptr;

@@ -85,8 +85,8 @@ void say_how_to_install(const std::vector<PresentTool>& tools, const std::string
     if (can_be_replaced(tool))
       missing.push_back(fmt::format("{} {}", tool.needed.name, plain_version(tool.needed.best)));
     if (tool.verdict == ToolVerdict::fits || can_be_replaced(tool)) continue;
-    say(streams, fmt::format("\nThe environment variable {0} names a {1} of a version that does not fit this cluster. "
-                             "As long as it is set, tbx uses no other {1}: unset it.",
+    say(streams, fmt::format("\nThe environment variable {0} points to a {1} with the wrong version for this cluster. "
+                             "Unset the variable, so that tbx can use another {1}.",
                              variable_of(tool.needed.name), tool.needed.name));
   }
   if (missing.empty()) return;

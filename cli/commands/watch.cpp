@@ -88,7 +88,7 @@ ExitCode run_command(const WatchArguments& arguments, Streams& streams) {
   if (arguments.is_once || ended != ExitCode::done) return ended;
   const auto minutes = static_cast<std::size_t>(arguments.every_minutes);
   say(streams,
-      fmt::format("Looking every {}. To stop, press Ctrl-C.", minutes == 1 ? "minute" : counted(minutes, "minute")));
+      fmt::format("Checking every {}. To stop, press Ctrl-C.", minutes == 1 ? "minute" : counted(minutes, "minute")));
   while (ended != ExitCode::interrupted) {
     if (const Status waited = wait_for_next_look(arguments.sim, std::chrono::minutes(minutes)); !waited) {
       say_error(streams, waited.error());

@@ -29,7 +29,8 @@ void say_what_it_tells(const FromSnapshot& opened, const std::string& snapshot_f
     say(streams, fmt::format("{} was taken {}.", snapshot_file, age));
   }
   if (lacks_secrets(opened.wanted)) {
-    say(streams, "Secrets that this computer does not have were not compared.");
+    say(streams,
+        "Some secrets that the cluster file refers to are missing on this computer, so tbx did not compare them.");
   }
 }
 

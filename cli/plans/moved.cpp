@@ -21,8 +21,8 @@ std::string values_text(const Change& change) {
     return is_unset(value) ? std::string("not there") : shortened(printable(json_of(value)), longest_value, {});
   };
   const Value there = Existence::present;
-  if (change.from == there && is_unset(change.to)) return "existed, and is gone now";
-  if (is_unset(change.from) && change.to == there) return "did not exist, and exists now";
+  if (change.from == there && is_unset(change.to)) return "existed when the plan was made, and is gone now";
+  if (is_unset(change.from) && change.to == there) return "did not exist when the plan was made, and exists now";
   return fmt::format("was {}, is {}", value(change.from), value(change.to));
 }
 
@@ -45,10 +45,9 @@ bool differs_by_key_alone(const Change& change) {
 }
 
 Moved moved_key(const std::string& secrets_file, bool is_there_now) {
-  return {secrets_file,
-          is_there_now
-              ? "did not exist, and exists now"
-              : "no longer exists, so tbx can't tell whether the secrets that the cluster file uses have changed"};
+  return {secrets_file, is_there_now ? "did not exist when the plan was made, and exists now"
+                                     : "no longer exists, so tbx can't tell whether the passwords in the cluster file "
+                                       "have changed since the plan was made"};
 }
 
 template <class T>

@@ -64,9 +64,10 @@ tl::expected<SpecSources, std::string> spec_sources(const PlanFileNames& names, 
   auto from_plan = plan_folder == plan_folder.root_path() ? std::nullopt : way(plan_folder, place);
   auto from_here = way(real_place("x").parent_path(), place);
   if (!from_plan && !from_here) {
-    return tl::unexpected(fmt::format(
-        "{0} can't be written, because a plan has to name the cluster's file by a relative path: save it next to {1}",
-        names.plan, names.spec));
+    return tl::unexpected(
+        fmt::format("can't save the plan as {0}: a plan needs a relative path to the cluster file. Save the plan in "
+                    "the same folder as {1}",
+                    names.plan, names.spec));
   }
   sources.relative_to = from_plan ? SpecBase::plan_file : SpecBase::working_folder;
   sources.spec_file = from_plan ? *from_plan : *from_here;
@@ -81,7 +82,7 @@ tl::expected<SpecSources, std::string> spec_sources(const PlanFileNames& names, 
 
 std::optional<std::string> write_plan_file(const PlanFileNames& names, const SavedPlan& saved) {
   if (is_same_file(names.plan, names.spec)) {
-    return fmt::format("{} is the cluster's own file; save the plan under another name", names.plan);
+    return fmt::format("the plan would overwrite the cluster file {}: save the plan under another name", names.plan);
   }
   return write_file(path_from_text(names.plan), saved_plan_to_json(saved));
 }

@@ -64,7 +64,8 @@ std::string brief_status(const ClusterSpec& wanted, const Observed& found, const
                                                  : fmt::format("tbx open {}", options.arguments);
   std::string text;
   append_wrapped(text, painted(Ink::green, printable(wanted.name), options.style) + " ",
-                 fmt::format("runs as its file says: {} (--details lists them)", counts_of(overview)), options.style);
+                 fmt::format("runs and matches its file: {} (--details lists them)", counts_of(overview)),
+                 options.style);
   append_wrapped(text, "", costs_of(wanted), options.style);
   append_wrapped(text, "", printable(fmt::format("kubeconfig: {}. Next: {}", kubeconfig, next)), options.style);
   return text;

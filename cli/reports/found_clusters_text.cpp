@@ -83,7 +83,7 @@ std::string found_clusters_text(const FoundClusters& found, const HostState& hos
   std::vector<ClosedMachine> closed = found.closed;
   std::ranges::copy(machines_out_of_reach(host), std::back_inserter(closed));
   if (closed.empty()) return text;
-  text += "\nVMs that could not be asked whether they belong to a cluster:\n\n";
+  text += "\nVMs that tbx could not check, and that may belong to a cluster:\n\n";
   for (const ClosedMachine& machine : closed) {
     append_wrapped(text, "  - ", fmt::format("{}: {}", printable(machine.name), machine.reason), style);
   }

@@ -32,11 +32,10 @@ std::string left_behind_text(const LeftBehinds& left, const TextStyle& style) {
   std::string text;
   if (!left.things.empty()) {
     text += '\n';
-    append_wrapped(
-        text, "",
-        "What scripts left behind. tbx deletes none of it. If you don't need it, remove it in PowerShell, as "
-        "administrator:",
-        style);
+    append_wrapped(text, "",
+                   "Left over from the scripts that made this cluster. tbx deletes none of this. To remove what you "
+                   "don't need, run the commands in PowerShell, as administrator:",
+                   style);
     text += '\n';
   }
   for (const LeftBehind& thing : left.things) {

@@ -39,8 +39,8 @@ std::string head_text(const RehearsalVerdict& verdict) {
   const std::uint64_t last = asked.seed + static_cast<std::uint64_t>(asked.runs) - 1;
   const std::string seeds =
       asked.runs == 1 ? fmt::format("seed {}", asked.seed) : fmt::format("seeds {} to {}", asked.seed, last);
-  std::string text =
-      fmt::format("{} from {}: {}, {}\n", verdict.plan.cluster, start, noun_of(asked.runs, "run"), seeds);
+  std::string text = fmt::format("Simulating {}, starting from {}: {}, {}\n", verdict.plan.cluster, start,
+                                 noun_of(asked.runs, "run"), seeds);
   const std::size_t finished = verdict.records.size();
   if (finished < static_cast<std::size_t>(asked.runs)) {
     const std::string runs = finished == 0 ? "no run" : counted(finished, "run");
@@ -94,7 +94,7 @@ std::string faults_text(const std::vector<RehearsedRun>& records) {
   };
   return fmt::format("{} failed, {} lost, {} failed, {} died", noun_of(total(&FaultCounts::failed_before), "action"),
                      noun_of(total(&FaultCounts::failed_after), "answer"),
-                     noun_of(total(&FaultCounts::looks_failed), "look"),
+                     noun_of(total(&FaultCounts::looks_failed), "check"),
                      noun_of(total(&FaultCounts::machines_died), "machine"));
 }
 
@@ -134,8 +134,9 @@ void append_wrong_run(std::string& out, const RehearsalVerdict& verdict, const R
   if (record.converged && record.violations.empty()) return;
   out += fmt::format("\n{}\n", painted(Ink::red, fmt::format("Seed {}", record.seed), style));
   for (const sim::Violation& each : record.violations) {
-    append_wrapped(out, fmt::format("  rule {} broken after {}: ", each.rule, duration_text(each.at_seconds)),
-                   printable(each.what), style);
+    append_wrapped(
+        out, fmt::format("  a bug in tbx broke the rule {} after {}: ", each.rule, duration_text(each.at_seconds)),
+        printable(each.what), style);
   }
   for (std::size_t i = 0; i < record.applies.size(); ++i) {
     append_wrapped(out, fmt::format("  apply {} ended ", i + 1), printable(record.applies[i]), style);

@@ -60,10 +60,11 @@ Status must_be_encrypted(const fs::path& file) {
 Result<std::string> decrypted(const fs::path& file) {
   auto text = load_options().decrypt(file);
   if (text) return *std::move(text);
-  return failure(
-      ErrorKind::unreachable,
-      fmt::format("sops can't decrypt {}, which contains the cluster's secrets: give sops the key", shown_path(file)),
-      text.error());
+  return failure(ErrorKind::unreachable,
+                 fmt::format("sops can't decrypt {}, which contains the cluster's secrets: make the key available to "
+                             "sops, for example with SOPS_AGE_KEY_FILE",
+                             shown_path(file)),
+                 text.error());
 }
 
 /// The errors quote nothing of the text.

@@ -31,11 +31,9 @@ class HeldLock {
       : lock_(lock), cluster_(cluster), streams_(streams) {}
   ~HeldLock() {
     if (const Status released = lock_.release(cluster_); !released) {
-      say_warning(
-          streams_,
-          fmt::format("tbx could not release its lock of cluster {}: {}. The next command sees that the lock is no "
-                      "longer in use",
-                      cluster_, released.error().message));
+      say_warning(streams_, fmt::format("tbx could not release its lock of cluster {}: {}. The next tbx command will "
+                                        "see that the lock is stale, and take it over",
+                                        cluster_, released.error().message));
     }
   }
   HeldLock(const HeldLock&) = delete;
@@ -127,6 +125,12 @@ void say_errors(const ConvergeResult& result, const Streams& streams) {
                                            each.error.message),
                     .detail = each.error.detail});
   }
+  const auto is_unreadable = [](const NamedError& each) { return each.error.kind == ErrorKind::malformed_answer; };
+  if (std::ranges::any_of(result.errors, is_unreadable)) {
+    say_error(streams,
+              "tbx did not expect this answer. Check the versions of the tools (tbx tools). If they are right, please "
+              "report a bug: tbx doctor --report collects what is needed");
+  }
 }
 
 void say_refused_and_unknown(const ConvergeResult& result, const Streams& streams) {
@@ -155,7 +159,9 @@ std::string advice(const ConvergeResult& result, const std::string& command) {
       return fmt::format("When the system that did not answer is back, run: {}", command);
     case ExitCode::not_converged:
       return fmt::format(
-          "Something else may be changing these values back; tbx drift shows them. To try again, run: {}", command);
+          "Another program may keep undoing the changes of tbx; tbx drift shows what still differs. To try again, run: "
+          "{}",
+          command);
     case ExitCode::interrupted:
       return fmt::format("Interrupted. To continue from here, run: {}", command);
   }

@@ -90,8 +90,8 @@ Status check_named_folder(const fs::path& folder, const std::string& spec_file, 
   if (is_of_another_spec(folder, path_from_text(spec_file))) {
     return failure(ErrorKind::rejected,
                    fmt::format("{} contains the files of a cluster {} that was made from a cluster file in another "
-                               "folder. If yours is another cluster, change metadata.name. If it is the same cluster, "
-                               "empty the file {}",
+                               "folder. If yours is another cluster, change metadata.name. If it is the same cluster "
+                               "and you moved its file, clear the record of the old folder by emptying {}",
                                shown_path(folder), cluster, shown_path(claim_on(folder))));
   }
   const fs::path beside = folder_beside(spec_file, folder.filename());

@@ -16,7 +16,9 @@ void keep_as_applied(const Session& session, const Streams& streams) {
   const std::string text = applied_spec_to_json(session.mask(session.spec));
   if (const auto before = read_private_file(file); before && *before == text) return;
   if (const Status written = write_private_file(file, text); !written) {
-    say_warning(streams, fmt::format("tbx drift will not know what was applied: {}", written.error().message));
+    say_warning(streams, fmt::format("tbx could not save a copy of the applied file, so it can't separate changes in "
+                                     "the cluster from your later edits: {}",
+                                     written.error().message));
   }
 }
 

@@ -101,7 +101,8 @@ class RealOutside : public Outside {
   }
 
   Result<std::filesystem::path> place_of_carried(const std::string& name) override {
-    if (host_ == nullptr) return failure(ErrorKind::rejected, "a simulated host has no files");
+    if (host_ == nullptr)
+      return failure(ErrorKind::rejected, "a bundle can't be used with a simulated host: leave out --sim");
     const std::string rest = name.substr(std::min(name.size(), name.find('/') + 1));
     const std::filesystem::path below = path_from_text(rest);
     const bool is_one_file = !below.has_parent_path();
@@ -168,22 +169,23 @@ class RealOutside : public Outside {
   }
 
   ImageMakers image_makers() {
-    return {.unpack_disk = unpack_disk,
-            .fetch_images = [this](const FetchImages& wish, const ApplyContext& context,
-                                   const std::filesystem::path& iso, const std::stop_token& stop) -> Status {
-              if (helm_ == nullptr) return failure(ErrorKind::rejected, "Helm is simulated");
-              const std::string talos = with_running_versions(context.spec, context.found).talos_version;
-              context.waiting_for("tbx is looking for a talosctl that can list the images of Talos " + talos);
-              const auto talosctl = exact_talosctl(tools_, talos, stop);
-              if (!talosctl) return tl::unexpected(talosctl.error());
-              const ImageSources sources{tools_, *talosctl, own_folder("images"),
-                                         std::bind_front(&HelmProvider::images_of_charts, helm_)};
-              const auto images = fetch_images(sources, wish, context, iso, stop);
-              if (!images) return tl::unexpected(images.error());
-              const std::scoped_lock lock(mutex_);
-              std::ranges::copy(*images, std::back_inserter(fetched_images_));
-              return {};
-            }};
+    return {
+        .unpack_disk = unpack_disk,
+        .fetch_images = [this](const FetchImages& wish, const ApplyContext& context, const std::filesystem::path& iso,
+                               const std::stop_token& stop) -> Status {
+          if (helm_ == nullptr) return failure(ErrorKind::rejected, "Helm is simulated");
+          const std::string talos = with_running_versions(context.spec, context.found).talos_version;
+          context.waiting_for("tbx is looking for a version of talosctl that can list the images of Talos " + talos);
+          const auto talosctl = exact_talosctl(tools_, talos, stop);
+          if (!talosctl) return tl::unexpected(talosctl.error());
+          const ImageSources sources{tools_, *talosctl, own_folder("images"),
+                                     std::bind_front(&HelmProvider::images_of_charts, helm_)};
+          const auto images = fetch_images(sources, wish, context, iso, stop);
+          if (!images) return tl::unexpected(images.error());
+          const std::scoped_lock lock(mutex_);
+          std::ranges::copy(*images, std::back_inserter(fetched_images_));
+          return {};
+        }};
   }
 
   ImagesOfNode images_of_node() {

@@ -48,7 +48,9 @@ class SimulatedOutside : public Outside {
   sim::WorldLock lock_;
 };
 
-tl::unexpected<Error> no_files() { return failure(ErrorKind::rejected, "a simulated host has no files"); }
+tl::unexpected<Error> no_files() {
+  return failure(ErrorKind::rejected, "a bundle can't be used with a simulated host: leave out --sim");
+}
 
 }  // namespace
 

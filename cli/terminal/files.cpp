@@ -47,7 +47,9 @@ bool is_same_file(const std::string& name, const std::string& spec_file) {
 
 Result<std::filesystem::path> place_for_output(const std::string& name, const std::string& spec_file) {
   if (is_same_file(name, spec_file)) {
-    return failure(ErrorKind::rejected, fmt::format("{} is the cluster's own file: use another name", name));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("the output would overwrite the cluster file {}: choose another name for the output", name));
   }
   std::error_code error;
   const std::filesystem::path path = path_from_text(name);

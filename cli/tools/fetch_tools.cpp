@@ -22,7 +22,8 @@ Result<ToolSource> chosen_source(const std::string& tool, const Version& version
 Status has_folder() {
   if (!own_tools_folder().empty()) return {};
   return failure(ErrorKind::rejected,
-                 "tbx has no folder for the tools: set LOCALAPPDATA (on Linux HOME), then repeat the command");
+                 "tbx can't tell where to install the tools: set the environment variable LOCALAPPDATA (HOME on "
+                 "Linux), then repeat the command");
 }
 
 }  // namespace
@@ -50,7 +51,7 @@ std::filesystem::path present_talosctl(LocalTools& tools, const std::string& rel
 Result<std::filesystem::path> exact_talosctl(LocalTools& tools, const std::string& release,
                                              const std::stop_token& stop) {
   const std::optional<Version> version = parse_version(release);
-  if (!version) return failure(ErrorKind::rejected, fmt::format("{} is no release of Talos", release));
+  if (!version) return failure(ErrorKind::rejected, fmt::format("{} is not a release of Talos", release));
   if (std::filesystem::path present = present_talosctl(tools, release, stop); !present.empty()) return present;
   if (const Status folder = has_folder(); !folder) return tl::unexpected(folder.error());
   std::filesystem::path own = own_tool("talosctl", *version);

@@ -107,8 +107,10 @@ void say_variables(const WatchArguments& arguments, const Streams& streams) {
   if (names.empty()) return;
   const std::string_view place =
       is_windows ? "in Windows' settings, under \"environment variables\"" : "in a file of ~/.config/environment.d";
-  say_warning(streams, fmt::format("the watch does not get the variables of this terminal: set {} for your account, {}",
-                                   fmt::join(names, " and "), place));
+  say_warning(
+      streams,
+      fmt::format("tbx watch runs without the environment variables of this terminal: set {} for your account, {}",
+                  fmt::join(names, " and "), place));
 }
 
 void say_who_hears(const WatchArguments& arguments, const std::string& cluster, const Streams& streams) {
@@ -156,7 +158,7 @@ ExitCode install_watch(const WatchArguments& arguments, const Streams& streams) 
       is_windows ? install_task_for(arguments, *cluster, command) : install_unit_for(*cluster, command);
   if (!written) return failed_by(streams, written.error());
   streams.out << written->text << std::flush;
-  say(streams, fmt::format("This is in {} now.", written->place));
+  say(streams, fmt::format("The watch is now set up in {}.", written->place));
   say(streams, fmt::format("tbx watches {} from now on, while you are logged in. To end that, run tbx watch {} "
                            "--uninstall",
                            *cluster, arguments.spec));

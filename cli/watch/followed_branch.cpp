@@ -48,8 +48,9 @@ void FollowedBranch::note_silence(const Error& error, WatchState& state, const W
   if (branch.silent_seconds == 0 || was_away) branch.silent_seconds = time.now_seconds;
   if (branch.is_silence_told || time.now_seconds - branch.silent_seconds < day_seconds) return;
   branch.is_silence_told = true;
-  Message message = message_of(MessageKind::silent, Urgency::warning,
-                               fmt::format("{}: branch {} could not be read for a day", state.cluster, git_.branch()));
+  Message message = message_of(
+      MessageKind::silent, Urgency::warning,
+      fmt::format("{}: tbx has not been able to read the branch {} for a day", state.cluster, git_.branch()));
   message.things = {{git_.remote(), error.message}};
   tell(state, std::move(message), time.now_seconds);
 }
@@ -94,7 +95,9 @@ LoadedSpec FollowedBranch::load(const std::string& commit, const WatchArguments&
   LoadedSpec loaded = load_commit_file(files, git_.file(), arguments.variables, needed, keeper);
   if (loaded.spec && loaded.spec->name != cluster) {
     return only_problem(git_.file(),
-                        fmt::format("the file describes another cluster, {}", in_quotes(loaded.spec->name)));
+                        fmt::format("metadata.name was changed to {}, but tbx watch follows only the cluster that it "
+                                    "was started for: change the name back, or start a new tbx watch for the new name",
+                                    in_quotes(loaded.spec->name)));
   }
   for (Problem& problem : loaded.problems) problem.file = place_of(problem, files);
   return loaded;

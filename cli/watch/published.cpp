@@ -22,12 +22,12 @@ std::string hours_text(const Hours& hours) {
 }
 
 std::string limits_text(const Limits& limits) {
-  if (!limits.may) return "After a merge, somebody has to run `tbx apply`.";
+  if (!limits.may) return "tbx does not apply merged changes by itself: run `tbx apply` after each merge.";
   const std::string what = *limits.may == Impact::in_place ? "that restart no node" : "that restart one node at a time";
   const std::string when = limits.between ? " between " + hours_text(*limits.between) : "";
   return fmt::format(
-      "After a merge, tbx applies changes {} by itself{}. All others wait until somebody runs `tbx apply`.", what,
-      when);
+      "After a merge, tbx automatically applies changes {}{}. All other changes wait until somebody runs `tbx apply`.",
+      what, when);
 }
 
 }  // namespace

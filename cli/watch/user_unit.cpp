@@ -77,7 +77,10 @@ fs::path unit_file(const std::string& cluster) {
 
 Status install_unit(const std::string& cluster, const std::string& unit, Tools& tools) {
   const fs::path file = unit_file(cluster);
-  if (file.empty()) return failure(ErrorKind::rejected, "HOME is not set, so tbx has no folder for the systemd unit");
+  if (file.empty())
+    return failure(ErrorKind::rejected,
+                   "tbx has no folder for the systemd unit: set the environment variable HOME to the full path of your "
+                   "home folder");
   std::error_code error;
   fs::create_directories(file.parent_path(), error);
   if (const auto problem = write_file(file, unit)) return failure(ErrorKind::rejected, *problem);

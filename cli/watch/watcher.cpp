@@ -81,7 +81,7 @@ bool Watcher::load_state(const std::string& cluster) {
     Result<WatchState> read = watch_state_from_json(*text, shown_path(file));
     if (!read) {
       say_error(streams_, read.error());
-      say(streams_, "To start again, delete that file: tbx watch then reports every problem once more.");
+      say(streams_, "Delete that file and run tbx watch again. It then reports all current problems once more.");
       return false;
     }
     state_ = *std::move(read);

@@ -46,7 +46,7 @@ std::string address_to_ask(const FoundCluster& cluster) {
 std::string with_whereabouts(const std::string& fact, Whereabouts where) {
   return where == Whereabouts::gone
              ? fact + ", but its VM is gone."
-             : fact + ", and no VM of this computer is it. Remove it only if no other computer runs it.";
+             : fact + ", but no VM on this computer matches it. Remove it only if no other computer runs it.";
 }
 
 void find_members(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host, LeftBehinds& left) {
@@ -60,7 +60,8 @@ void find_members(const FoundCluster& cluster, const ScriptTraces& traces, const
     add_option(command, "-e", address);
     add_option(command, "-n", address);
     command.insert(command.end(), {"etcd", "remove-member", shell_word(member.id)});
-    const std::string name = member.node.empty() ? "a member without a name" : printable(member.node) + " as a member";
+    const std::string name =
+        member.node.empty() ? "an etcd member that never started" : printable(member.node) + " as a member";
     left.things.push_back({with_whereabouts("etcd still counts " + name, where), std::move(command)});
   }
 }
@@ -68,8 +69,9 @@ void find_members(const FoundCluster& cluster, const ScriptTraces& traces, const
 void find_nodes(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host, LeftBehinds& left) {
   const KubernetesState& kubernetes = cluster.kubernetes;
   if (kubernetes.presence != Presence::present) {
-    left.unchecked.push_back(as_sentence("Nodes of Kubernetes without a VM could not be looked for: " +
-                                         (kubernetes.reason.empty() ? "its API does not answer" : kubernetes.reason)));
+    left.unchecked.push_back(
+        as_sentence("tbx could not search for Nodes without a VM: " +
+                    (kubernetes.reason.empty() ? "the Kubernetes API does not answer" : kubernetes.reason)));
   }
   for (const KubernetesNode& node : kubernetes.nodes) {
     const Whereabouts where = whereabouts_of(node, cluster, host);
@@ -111,12 +113,12 @@ bool was_of_cluster(const std::string& path, const FoundCluster& cluster, const 
 
 void find_disks(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host, LeftBehinds& left) {
   if (!traces.disks_reason.empty()) {
-    left.unchecked.push_back(as_sentence("Disks without a VM could not be looked for: " + traces.disks_reason));
+    left.unchecked.push_back(as_sentence("tbx could not search for disks without a VM: " + traces.disks_reason));
   }
   for (const std::string& path : traces.unused_disks) {
     if (!was_of_cluster(path, cluster, host)) continue;
     left.things.push_back(
-        {fmt::format("No VM uses the disk {}. It may still have data of pods.", printable(name_of_disk(path))),
+        {fmt::format("No VM uses the disk {}. It may still hold data from pods.", printable(name_of_disk(path))),
          {"Remove-Item", "-LiteralPath", shell_quoted(path)}});
   }
 }
@@ -165,7 +167,7 @@ void find_hosts(const FoundCluster& cluster, const ScriptTraces& traces, const H
     if (hosts.names.empty() || !is_out_of_reach(hosts.address, cluster, host)) continue;
     const std::size_t others = hosts.names.size() - 1;
     left.things.push_back(
-        {fmt::format("The hosts file still leads {}{} to {}, an address that the Default Switch no longer has.",
+        {fmt::format("The hosts file still maps {}{} to {}, an address that the Default Switch no longer has.",
                      printable(hosts.names.front()), others == 0 ? "" : " and " + counted(others, "other name"),
                      hosts.address),
          command_without_lines(traces.hosts_file, hosts.address)});

@@ -66,8 +66,8 @@ std::string about_machine(const Machine& machine, const FoundCluster& cluster, c
   const std::string name = printable(machine.name);
   if (!machine.mark.cluster.empty() && machine.mark.cluster_id != cluster.id) {
     return fmt::format(
-        "{} still counts the VM {} as {}, but the VM's notes say that it belongs to the cluster {}. If "
-        "it does: {}. If not, clear its notes: Get-VM -Id {} | Set-VM -Notes ''",
+        "{} still lists the VM {} as {}, but the VM's notes say that it belongs to the cluster {}. If the notes are "
+        "right, run: {}. If they are wrong, clear them: Get-VM -Id {} | Set-VM -Notes ''",
         printable(cluster.name), name, what, machine.mark.cluster, removal, machine.id);
   }
   return fmt::format("the VM {} is {}, but its Talos did not answer: {}, then run tbx adopt again", name, what,
@@ -76,8 +76,8 @@ std::string about_machine(const Machine& machine, const FoundCluster& cluster, c
 
 std::string on_no_machine_here(const std::string& what) {
   return fmt::format(
-      "{} lives, but in no VM of this computer, and tbx manages no cluster on several hosts: take it "
-      "out of the cluster (talosctl reset), or keep your scripts for this cluster",
+      "{} is running, but not in a VM on this computer, and tbx can't manage a cluster that spans several hosts: "
+      "remove the node from the cluster (talosctl reset), or keep your scripts for this cluster",
       what);
 }
 
@@ -92,7 +92,7 @@ std::string about_member(const EtcdMember& member, const FoundCluster& cluster, 
   const std::string fact = fmt::format("etcd has a member {} (ID {}), ", name, member.id);
   if (where == Whereabouts::unclear) {
     const std::vector<std::string> silent = silent_machines(cluster, host);
-    return fmt::format("{}and no VM says that it is this member. {}. If its VM is gone for good: {}", fact,
+    return fmt::format("{}but no VM reports being this member. {}. If its VM is gone for good: {}", fact,
                        silent.empty() ? "If it is just joining, wait"
                                       : fmt::format("If it is one of the VMs that did not answer, start that VM: {}",
                                                     fmt::join(silent, ", ")),
@@ -100,14 +100,14 @@ std::string about_member(const EtcdMember& member, const FoundCluster& cluster, 
   }
   if (!cluster.etcd.has_leader) {
     return fact +
-           "but its VM is gone, and without a majority of its members etcd removes none: restore etcd first, as "
-           "Talos' documentation says under \"Disaster Recovery\"";
+           "but its VM is gone, and etcd can't remove a member without a quorum: restore etcd first, as Talos' "
+           "documentation says under \"Disaster Recovery\"";
   }
   return where == Whereabouts::gone
              ? fact + "but its VM is gone: remove the member with the command above, then run tbx adopt again"
              : fact +
-                   "and no VM of this computer is it. If another computer runs it, tbx can't manage the cluster. If "
-                   "not, remove the member with the command above, then run tbx adopt again";
+                   "but no VM on this computer matches it. If another computer runs it, tbx can't manage the cluster. "
+                   "If not, remove the member with the command above, then run tbx adopt again";
 }
 
 /// A node that no VM told to be would be left out of the file. Of members of etcd more is known.

@@ -48,7 +48,7 @@ std::string network_patch(const FoundCluster& cluster) {
     patch[json::json_pointer(pointer)] = json::parse(value, nullptr, false);
   }
   return fmt::format(
-      "  patches:                     # the network of the pods, which can't change while the cluster lives\n"
+      "  patches:                     # the network of the pods, which can't be changed in an existing cluster\n"
       "    - {}\n",
       flow_text(patch).substr(1, flow_text(patch).size() - 2));
 }

@@ -59,7 +59,7 @@ Plan make_adoption_plan(const std::vector<AdoptMachine>& adoptions, const Cluste
     if (machine != nullptr && machine->id == op.machine_id) continue;
     const Machine* there = machine_by_id(found.host, op.machine_id, op.target);
     last = builder.add({op,
-                        fmt::format("the VM {} is a node of {}, and its notes don't say so yet",
+                        fmt::format("the VM {} is a node of {}, but is not yet marked as such in its Hyper-V notes",
                                     printable(there == nullptr ? op.target : there->name), wanted.name),
                         Impact::none,
                         {{"notes", "as scripts left them", "of " + wanted.name}}},

@@ -88,8 +88,8 @@ void judge_versions(const FoundCluster& cluster, Obstacles& obstacles) {
   }
   if (schematics.size() > 1) {
     obstacles.push_back({"schematic",
-                         "the nodes have different Talos images (schematics), and tbx gives all nodes the same: "
-                         "upgrade them to one image that fits all (talosctl upgrade --image)"});
+                         "the nodes have different Talos images (schematics), but tbx uses one image for all nodes: "
+                         "upgrade them all to the same image (talosctl upgrade --image)"});
   }
 }
 
@@ -106,8 +106,9 @@ void judge_configs(const FoundCluster& cluster, Obstacles& obstacles) {
     }
     if (config_text(node.running, "cluster.controlPlane.endpoint").empty()) {
       obstacles.push_back(
-          {"config", fmt::format("the machine config of {} has a layout that tbx can't read yet: look for a newer tbx",
-                                 node.machine.name)});
+          {"config",
+           fmt::format("the machine config of {} has a layout that this version of tbx can't read: update tbx",
+                       node.machine.name)});
     }
   }
   const auto discovery = cluster.nodes.front().running.find("cluster.discovery.enabled");
@@ -131,8 +132,11 @@ void judge_host(const FoundCluster& cluster, const HostState& host, Obstacles& o
     }
     const auto same = std::ranges::count(host.machines, node.machine.bios_guid, &Machine::bios_guid);
     if (same > 1) {
-      obstacles.push_back({"identity", fmt::format("{} VMs have the BIOS GUID of {}, so one is a copy: remove the copy",
-                                                   same, node.machine.name)});
+      obstacles.push_back(
+          {"identity",
+           fmt::format(
+               "{} VMs have the BIOS GUID of {}, so one is a copy: keep the VM that runs the node, and remove the copy",
+               same, node.machine.name)});
     }
     if (node.machine.switch_name != cluster.nodes.front().machine.switch_name) {
       obstacles.push_back(
@@ -150,9 +154,11 @@ void judge_namesakes(const FoundCluster& cluster, const HostState& host, Obstacl
     return each.mark.cluster == cluster.name && each.mark.cluster_id != cluster.id;
   };
   if (std::ranges::any_of(host.machines, is_of_other) || std::ranges::any_of(host.disks, is_of_other)) {
-    obstacles.push_back({"name-taken", fmt::format("tbx already manages a cluster called {} on this host (tbx list "
-                                                   "shows it), and two clusters can't have the same name",
-                                                   cluster.name)});
+    obstacles.push_back(
+        {"name-taken", fmt::format("tbx already manages a cluster called {} on this host (tbx list shows it), and two "
+                                   "clusters can't have the same name. Destroy that cluster first, or change "
+                                   "cluster.clusterName in the machine configs of this one",
+                                   cluster.name)});
   }
 }
 
@@ -186,7 +192,7 @@ void judge_sizes(const FoundCluster& cluster, Obstacles& obstacles) {
   const FoundNode* before = nullptr;
   for (const FoundNode& node : cluster.nodes) {
     if (node.disk_gib == 0) {
-      obstacles.push_back({"sizes", fmt::format("Talos on {} did not tell the size of its disk: run tbx adopt again",
+      obstacles.push_back({"sizes", fmt::format("Talos on {} did not report the size of its disk: run tbx adopt again",
                                                 node.machine.name)});
     }
     const bool is_as_before =
@@ -194,12 +200,9 @@ void judge_sizes(const FoundCluster& cluster, Obstacles& obstacles) {
         (before->machine.cpu_count == node.machine.cpu_count && before->machine.memory_mib == node.machine.memory_mib &&
          before->disk_gib == node.disk_gib);
     if (!is_as_before) {
-      obstacles.push_back(
-          {"sizes",
-           fmt::format(
-               "{} and {} have different CPUs, memory or disks, and the file has one size for both: give them the "
-               "same size",
-               before->machine.name, node.machine.name)});
+      obstacles.push_back({"sizes", fmt::format("{} and {} have different CPUs, memory or disks, but they would be in "
+                                                "the same pool, whose nodes all have one size: give them the same size",
+                                                before->machine.name, node.machine.name)});
     }
     before = &node;
   }
@@ -208,11 +211,9 @@ void judge_sizes(const FoundCluster& cluster, Obstacles& obstacles) {
 void judge_names(const FoundCluster& cluster, Obstacles& obstacles) {
   if (!is_dns_label(cluster.name)) {
     obstacles.push_back(
-        {"name",
-         fmt::format(
-             "the cluster is called \"{}\", and tbx takes only names of lower-case letters, digits and hyphens: "
-             "change cluster.clusterName in the machine configs",
-             printable(cluster.name))});
+        {"name", fmt::format("the cluster is called \"{}\", and tbx accepts only names with lower-case letters, digits "
+                             "and hyphens: change cluster.clusterName in the machine configs",
+                             printable(cluster.name))});
   }
 }
 

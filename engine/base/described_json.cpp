@@ -47,7 +47,7 @@ void unknown_key(const Spot& spot, const boost::json::object& object, const std:
       wrong_shape(Spot{&spot, key}, "the key " + nlohmann::json(key).dump() + " is not known here");
     }
   }
-  wrong_shape(spot, "it has a key that this version of tbx does not know");
+  wrong_shape(spot, "the file has a key that this version of tbx does not know");
 }
 
 }  // namespace tbx::description

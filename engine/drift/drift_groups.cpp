@@ -80,7 +80,7 @@ std::string difference_text(const DriftedField& field, const TextStyle& style, s
 
 std::string applied_text(const DriftedField& field, const TextStyle& style, std::size_t longest_value) {
   if (!field.applied) return "";
-  if (is_unset(*field.applied)) return "it was not there after the last apply";
+  if (is_unset(*field.applied)) return "it was not set after the last apply";
   return fmt::format("it was {} after the last apply",
                      shown_change(field.from, *field.applied, longest_value, style).to);
 }

@@ -39,7 +39,7 @@ std::string members_text(const EtcdState& etcd) {
   for (const EtcdMember& member : etcd.members) {
     names += (names.empty() ? "" : ", ") + (member.node.empty() ? member.id : member.node);
   }
-  return fmt::format("checked against the etcd members expected after the earlier steps: {}",
+  return fmt::format("the safety rules assume these etcd members once the earlier steps are done: {}",
                      names.empty() ? "none" : names);
 }
 
@@ -166,7 +166,7 @@ std::string impact_text(Impact impact) {
     case Impact::restart:
       return "restart: the affected workloads are unavailable for a while";
     case Impact::disruptive:
-      return "disruptive: pods have to move to other nodes, or what belongs to a removed addon or route is deleted";
+      return "disruptive: the action moves pods to other nodes, or deletes the objects of a removed addon or route";
     case Impact::data_loss:
       return "DATA LOSS: the stored data is gone for good";
   }

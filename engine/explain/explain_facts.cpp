@@ -115,7 +115,7 @@ class KnownFacts {
     const bool is_there = found_.host.switch_presence == Presence::present;
     know("Hyper-V",
          fmt::format("switch {} {}{}", wanted_.hyperv.switch_name, is_there ? "exists" : "does not exist",
-                     found_.host.switch_subnet.empty() ? "" : ", its DHCP serves " + found_.host.switch_subnet));
+                     found_.host.switch_subnet.empty() ? "" : ", its DHCP subnet is " + found_.host.switch_subnet));
   }
 
   void read_talos() {

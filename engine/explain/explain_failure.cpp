@@ -19,7 +19,7 @@ std::string skipped_text(const Plan& plan, ActionId id) {
   if (dependants.empty()) return "nothing: no other action waits for this one";
   std::vector<std::string> ids;
   for (const ActionId each : dependants) ids.push_back(id_of(plan.actions[each]));
-  return fmt::format("only the {} that {} for this one: {}", counted(dependants.size(), "action"),
+  return fmt::format("tbx skips only the {} that {} for this one: {}", counted(dependants.size(), "action"),
                      dependants.size() == 1 ? "waits" : "wait", some_of(ids, most_dependants));
 }
 
@@ -30,14 +30,15 @@ std::vector<ExplainedLine> attempts_at(const Op& op, const ClusterSpec& wanted, 
                                .arch = wanted.arch.empty() ? found.host.arch : wanted.arch};
   const std::string name(traits_of(op).name);
   const double deadline = deadline_of(op, options);
-  const std::string longest = may_take_longer(op, wanted) ? fmt::format("; up to {} as long as it makes progress",
-                                                                        duration_text(most_deadlines * deadline))
-                                                          : "";
+  const std::string longest = may_take_longer(op, wanted)
+                                  ? fmt::format("; extended to at most {} while the action makes progress",
+                                                duration_text(most_deadlines * deadline))
+                                  : "";
   const std::string from = wanted.deadline_seconds.contains(name)
                                ? fmt::format("the file's deadlines.{}", name)
                                : (options.arch == "arm64" ? "the default on ARM64" : "the default");
   return {
-      {"deadline", fmt::format("{} for all attempts together ({}){}", duration_text(deadline), from, longest)},
+      {"deadline", fmt::format("{}, including all retries ({}){}", duration_text(deadline), from, longest)},
       {"tried", fmt::format("up to {} times if {} does not answer, takes too long or is busy. The pauses between the "
                             "attempts grow from {} to {}",
                             options.max_attempts, display_name(traits_of(op).system),
@@ -47,11 +48,11 @@ std::vector<ExplainedLine> attempts_at(const Op& op, const ClusterSpec& wanted, 
 std::vector<ExplainedLine> failure_of(const Plan& plan, ActionId id, const ClusterSpec& wanted) {
   const Op& op = plan.actions[id].op;
   std::vector<ExplainedLine> lines{
-      {"not tried again",
-       fmt::format("if {} refuses it, or if the answer is lost: then tbx looks at the cluster again before it goes on",
-                   display_name(traits_of(op).system))},
+      {"not tried again", fmt::format("tbx does not simply retry the action if {} rejects it or its reply is lost; tbx "
+                                      "first checks the cluster again",
+                                      display_name(traits_of(op).system))},
       {"skipped", skipped_text(plan, id)},
-      {"next apply", "looks at the cluster again, and plans only what is left to do"}};
+      {"next apply", "checks the cluster again, and plans only what is left to do"}};
   if (const std::string loss = no_way_back(op, wanted); !loss.empty()) {
     lines.push_back({"can't be undone", loss, plan.actions[id].impact == Impact::data_loss ? Tone::bad : Tone::plain});
   }

@@ -188,7 +188,7 @@ std::vector<ExplainedLine> what_follows(const Plan& plan, const Key& key) {
   }
   std::vector<ExplainedLine> unknown = unknown_lines(plan, *key.meaning);
   if (ids.empty() && !is_refused) {
-    lines.push_back({"", key.meaning->ops.empty() ? "none: this key alone causes no action"
+    lines.push_back({"", key.meaning->ops.empty() ? "none: changing only this key adds no action to a plan"
                          : unknown.empty()        ? "none: the cluster already has this value"
                                                   : "none, as far as could be checked"});
   }

@@ -21,7 +21,9 @@ const Ops route_ops{"apply-route", "delete-route", "write-hosts", "await-route"}
 
 constexpr std::string_view only_marks =
     "Nothing restarts. tbx records in each VM's notes whether the VM may be deleted.";
-constexpr std::string_view each_key = "Each key below this one has its own effect, which tbx explain shows.";
+constexpr std::string_view each_key =
+    "That depends on which key inside this one you change. To see the effect, run tbx explain with the full path of "
+    "that key.";
 constexpr std::string_view in_turn = "Each node in turn is drained, stopped, changed and started.";
 constexpr std::string_view helm_upgrades = "Helm upgrades the release, and restarts the pods whose settings change.";
 constexpr std::string_view patched =
@@ -68,10 +70,10 @@ std::vector<KeyMeaning> pool_keys(const std::string& pool) {
 
 std::vector<KeyMeaning> top_keys() {
   return {
-      {"apiVersion", nothing, "There is only one valid value so far."},
-      {"kind", nothing, "There is only one valid value so far."},
+      {"apiVersion", nothing, "This key can't be changed: it has only one valid value so far."},
+      {"kind", nothing, "This key can't be changed: it has only one valid value so far."},
       {"metadata.name", only_at_creation,
-       "Another name means another cluster: tbx creates a new one, and the one with the old name stays as it is."},
+       "A cluster can't be renamed: tbx creates a new cluster with the new name, and leaves the old cluster as it is."},
       {"talos.version",
        restart,
        "Talos is upgraded node by node, control planes first, one minor release after the other. Refused: an older "
@@ -101,7 +103,7 @@ std::vector<KeyMeaning> top_keys() {
 
 std::vector<KeyMeaning> host_and_network_keys() {
   return {
-      {"hyperv.via", nothing, "There is only one valid value so far."},
+      {"hyperv.via", nothing, "This key can't be changed: it has only one valid value so far."},
       {"hyperv.switch",
        refused,
        "The switch can only be chosen for a new cluster: tbx can't move VMs to another switch (safety rule "
@@ -123,8 +125,8 @@ std::vector<KeyMeaning> host_and_network_keys() {
        {{"node-subnet", ""}, {"address-taken", ""}, {"addresses-exhausted", ""}}},
       {"network.ownSwitch",
        in_place,
-       "All nodes move to the new switch, or back, while they run. Connections break off for some seconds. If there "
-       "are several nodes, the pod network has to be Cilium.",
+       "With true, all nodes move to the cluster's own switch; with false, back to hyperv.switch. They keep running. "
+       "Connections break off for some seconds. If there are several nodes, the pod network has to be Cilium.",
        {"create-switch", "set-host-address", "add-network-card", "connect-nodes", "delete-switch", "create-machine",
         "apply-config"},
        {"switch", "hostAddress", "networkCards", "machine.network.", "machineConfig"},
@@ -159,8 +161,8 @@ std::vector<KeyMeaning> other_keys() {
       {"deadlines.*", nothing, "The next apply uses the new deadline."},
       {"accept", nothing, "If you remove an entry, the next apply sets the field back to what the chart says."},
       {"routes.*", in_place, "Only the route and its line in the hosts file change.", route_ops},
-      {"routes.*.service", in_place, "After the next apply, the route leads to the new service.", route_ops},
-      {"routes.*.port", in_place, "After the next apply, the route leads to the new port.", route_ops},
+      {"routes.*.service", in_place, "After the next apply, the route points to the new service.", route_ops},
+      {"routes.*.port", in_place, "After the next apply, the route points to the new port.", route_ops},
   };
 }
 
@@ -194,7 +196,8 @@ std::vector<KeyMeaning> addon_keys() {
       {"addons.*.values", in_place, helm_upgrades, release_ops, {"values.", "release"}},
       {"addons.*.valuesFile", in_place, helm_upgrades, release_ops, {"values.", "release"}},
       {"addons.*.after", nothing, "Only affects the order of steps in later plans."},
-      {"addons.*.ready", nothing, "From the next change on, tbx apply waits until these objects are ready."},
+      {"addons.*.ready", nothing,
+       "The next time tbx installs or upgrades this addon, it waits until these objects are ready."},
       {"addons.*.pool",
        in_place,
        "Services may get other addresses; tbx then updates the hosts file.",

@@ -38,12 +38,13 @@ struct NoWayBack {
   }
   std::string operator()(const UpgradeTalos&) const {
     return fmt::format(
-        "The old release stays on the disk, and the node can still start it. The etcd snapshot taken before the "
+        "The old Talos release stays on the disk, so the node can roll back to it. The etcd snapshot taken before the "
         "upgrade is in {}.",
         snapshots());
   }
   std::string operator()(const UninstallRelease&) const {
-    return "The release's objects are gone for good, including the volumes that its chart deletes.";
+    return "The release's objects are gone for good, including the PersistentVolumeClaims that its chart created and "
+           "does not keep.";
   }
   std::string operator()(const RemoveCredentials&) const {
     return "Without secrets.yaml nobody can access the cluster any more. The etcd snapshots are deleted, too.";

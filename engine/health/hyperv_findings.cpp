@@ -225,8 +225,8 @@ Found commands_fail(const Examination& seen) {
   return Finding{.id = "hyperv-fails",
                  .what = fmt::format("Hyper-V's commands fail with {}.", host.hyperv->error),
                  .why =
-                     "Hyper-V's service runs, but does not answer as it should. Restart the service; running VMs "
-                     "keep running.",
+                     "Hyper-V's management service runs, but does not respond correctly. Restart the service; running "
+                     "VMs keep running.",
                  .command = "Restart-Service vmms",
                  .as_administrator = true};
 }

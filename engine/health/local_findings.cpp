@@ -78,14 +78,15 @@ Found hosts_file(const Examination& seen) {
   if (seen.local.hosts_problem.empty()) return {};
   const bool is_needed = seen.spec != nullptr && !seen.spec->routes.empty();
   if (seen.spec != nullptr && !is_needed) return {};
-  return Finding{
-      .id = "hosts-file",
-      .level = is_needed ? FindingLevel::needed : FindingLevel::warning,
-      .what = fmt::format("The hosts file can't be written: {}.", seen.local.hosts_problem),
-      .why = fmt::format("This file makes the dashboards reachable by their host names: {}.", seen.local.hosts_file),
-      .command = seen.local.is_hosts_file_locked ? fmt::format("attrib -r {}", shell_quoted(seen.local.hosts_file))
-                                                 : elevate_command(seen),
-      .as_administrator = seen.local.is_hosts_file_locked};
+  return Finding{.id = "hosts-file",
+                 .level = is_needed ? FindingLevel::needed : FindingLevel::warning,
+                 .what = fmt::format("The hosts file can't be written: {}.", seen.local.hosts_problem),
+                 .why = fmt::format("The host names of the dashboards resolve only if tbx can add them to {}.",
+                                    seen.local.hosts_file),
+                 .command = seen.local.is_hosts_file_locked
+                                ? fmt::format("attrib -r {}", shell_quoted(seen.local.hosts_file))
+                                : elevate_command(seen),
+                 .as_administrator = seen.local.is_hosts_file_locked};
 }
 
 }  // namespace

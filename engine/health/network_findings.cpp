@@ -112,11 +112,13 @@ Found switch_card_off(const Examination& seen) {
                    .command = fmt::format("Enable-NetAdapter -Name {} -IncludeHidden", shell_quoted(card->name)),
                    .as_administrator = true};
   }
-  return Finding{.id = "switch-unplugged",
-                 .what = fmt::format("The network card that the switch {} uses is not connected to a network.",
-                                     wanted_switch(seen)),
-                 .why = "So nodes get no address. Plug in the network cable, or connect to the wireless network.",
-                 .command = "Start-Process ms-settings:network"};
+  return Finding{
+      .id = "switch-unplugged",
+      .what =
+          fmt::format("The network card that the switch {} uses is not connected to a network.", wanted_switch(seen)),
+      .why =
+          "The nodes get no address without a network. Plug in the network cable, or connect to the wireless network.",
+      .command = "Start-Process ms-settings:network"};
 }
 
 /// Windows' DHCP server for the Default Switch is part of "Internet Connection Sharing". Source: microsoft/WSL#12074.
@@ -128,7 +130,7 @@ Found sharing_disabled(const Examination& seen) {
   if (sharing == nullptr || sharing->start != "Disabled" || !is_default || is_server) return {};
   return Finding{.id = "connection-sharing",
                  .what = "The service Internet Connection Sharing is disabled.",
-                 .why = "This service gives the nodes on the Default Switch their addresses.",
+                 .why = "Without this Windows service, nodes on the Default Switch get no IP address.",
                  .command = fmt::format("Set-Service SharedAccess -StartupType Manual; {}", restart_networks),
                  .as_administrator = true};
 }
@@ -139,8 +141,9 @@ Found switch_without_address(const Examination& seen) {
   const bool is_default = present_switch(seen.host)->is_default;
   return Finding{.id = "switch-address",
                  .what = fmt::format("The host has no address on the switch {}.", wanted_switch(seen)),
-                 .why = is_default ? "So the nodes on this switch get no addresses."
-                                   : "No DHCP server answers on this switch, so the nodes get no addresses.",
+                 .why = is_default
+                            ? "Without that address, the host can't give the nodes on this switch their addresses."
+                            : "No DHCP server answers on this switch, so the nodes get no addresses.",
                  .command = is_default ? std::string(restart_networks)
                                        : fmt::format("ipconfig /renew {}", shell_quoted(card->name)),
                  .as_administrator = is_default};
@@ -156,17 +159,16 @@ Found route_into_switch(const Examination& seen) {
       const auto to = parse_ipv4_network(route.destination);
       if (!to || route.card_index == card->index || to->prefix_length >= single_hosts) continue;
       if (to->prefix_length < own.prefix_length || !contains(own, to->first)) continue;
-      return Finding{
-          .id = "vpn-route",
-          .what = fmt::format("{} takes over the traffic to the nodes: its route to {} is inside {}, the subnet "
-                              "of the switch.",
-                              route.card, route.destination, format_network(own)),
-          .why =
-              "tbx can't reach the nodes while this VPN is connected. The command removes the route until "
-              "the VPN connects again.",
-          .command = fmt::format("Remove-NetRoute -DestinationPrefix {} -InterfaceIndex {} -Confirm:$false",
-                                 route.destination, route.card_index),
-          .as_administrator = true};
+      return Finding{.id = "vpn-route",
+                     .what = fmt::format("{} gets the traffic that should go to the nodes: its route to {} is inside "
+                                         "{}, the subnet of the switch.",
+                                         route.card, route.destination, format_network(own)),
+                     .why =
+                         "tbx can't reach the nodes while this VPN is connected. The command removes the route until "
+                         "the VPN connects again.",
+                     .command = fmt::format("Remove-NetRoute -DestinationPrefix {} -InterfaceIndex {} -Confirm:$false",
+                                            route.destination, route.card_index),
+                     .as_administrator = true};
     }
   }
   return {};

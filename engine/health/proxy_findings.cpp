@@ -38,8 +38,9 @@ Found tools_without_proxy(const Examination& seen) {
       .id = "proxy-of-tools",
       .level = FindingLevel::warning,
       .what = fmt::format("Windows uses {}, but the environment variable HTTPS_PROXY is not set.",
-                          proxy.empty() ? "a proxy that a script chooses" : "the proxy " + proxy),
-      .why = "helm and talosctl only find a proxy through this variable. Without it, downloads of charts may fail.",
+                          proxy.empty() ? "an automatic proxy script (PAC)" : "the proxy " + proxy),
+      .why =
+          "helm and talosctl ignore the proxy settings of Windows. Without HTTPS_PROXY, downloads of charts may fail.",
       .command = fmt::format("$env:HTTPS_PROXY = {}; setx HTTPS_PROXY $env:HTTPS_PROXY", value)};
 }
 
@@ -61,10 +62,9 @@ Found nodes_without_proxy(const Examination& seen) {
       .id = "proxy-of-nodes",
       .level = FindingLevel::warning,
       .what = fmt::format("This computer uses the proxy {}, but the cluster file sets none for the nodes.", proxy),
-      .why = is_local
-                 ? "The nodes pull container images themselves, which may fail without a proxy. Choose a proxy that "
-                   "the nodes can reach: this one only serves your computer."
-                 : "The nodes pull container images themselves, which may fail without a proxy.",
+      .why = is_local ? "The nodes pull container images themselves, which may fail without a proxy. Choose a proxy "
+                        "that the nodes can reach: this one is reachable only from your computer."
+                      : "The nodes pull container images themselves, which may fail without a proxy.",
       .command = edit_command(seen),
       .lines = fmt::format("patches: [{{machine: {{env: {{https_proxy: \"{}\"}}}}}}]",
                            is_local ? "http://PROXY:PORT" : proxy)};

@@ -110,15 +110,16 @@ Found memory_free(const Examination& seen) {
       .command = "Get-Process | Sort-Object WorkingSet64 -Descending | Select-Object -First 9 Name, Id"};
   if (const auto going = nodes_to_go(seen); !going.empty()) {
     found.why = fmt::format(
-        "Hyper-V can't start a VM without enough free memory. Nodes that the file no longer names still use some: {}. "
-        "Take the new nodes out of the file and apply, then put them back and apply again.",
+        "Hyper-V can't start a VM without enough free memory. Old nodes that are no longer in the file still use "
+        "memory: {}. Take the new nodes out of the file and apply, which deletes the old ones. Then put the new nodes "
+        "back and apply again.",
         fmt::join(going, ", "));
     found.command = edit_command(seen);
     return found;
   }
   const auto names = machines_to_stop(seen, wanted - windows->free_memory_mib);
   if (names.empty()) return found;
-  found.why = "Hyper-V can't start a VM without enough free memory. Other VMs use it: stop them.";
+  found.why = "Hyper-V can't start a VM without enough free memory. Stop other VMs to free some.";
   found.command = fmt::format("Stop-VM {}", fmt::join(names, ", "));
   found.as_administrator = true;
   return found;
@@ -185,8 +186,8 @@ Found disk_room(const Examination& seen) {
                  .what = fmt::format("Drive {} has {} free, but the nodes' disks may grow by {}.", drive->letter,
                                      size_text(drive->free_mib), size_text(at_last)),
                  .why = is_needed
-                            ? "The free space is too small even for the first start of new nodes. Free up space, or "
-                              "set hyperv.path to a folder on another drive."
+                            ? "There is not even enough free space to start the new nodes. Free up space, or set "
+                              "hyperv.path to a folder on another drive."
                             : "When the drive is full, Hyper-V pauses the VMs on it. Free up space, or set hyperv.path "
                               "to a folder on another drive.",
                  .command = fmt::format("cleanmgr /d {}", drive->letter)};
@@ -198,7 +199,8 @@ Found file_system(const Examination& seen) {
   constexpr std::array<std::string_view, 3> fit{"", "NTFS", "ReFS"};
   if (drive == nullptr || drive->is_network || std::ranges::find(fit, drive->file_system) != fit.end()) return {};
   Finding found{.id = "file-system",
-                .what = fmt::format("Drive {} has the file system {}.", drive->letter, drive->file_system),
+                .what = fmt::format("Drive {} has the file system {}, which can't hold the disks of VMs.",
+                                    drive->letter, drive->file_system),
                 .why = "Hyper-V's disks need NTFS or ReFS.",
                 .command = ""};
   move_disks(seen, found);
@@ -226,7 +228,7 @@ Found remote_disks(const Examination& seen) {
     if (!is_missing && !is_remote(seen.host, *path)) continue;
     return Finding{.id = "disk-drive",
                    .what = fmt::format("{} is set to {}, {}.", key, *path,
-                                       is_missing ? "on a drive that does not exist" : "which is on the network"),
+                                       is_missing ? "on a drive that does not exist" : "which is on a network share"),
                    .why = "Hyper-V's service can't use this folder. Choose one on a local drive of the host.",
                    .command = edit_command(seen)};
   }

@@ -14,8 +14,8 @@ std::string WriteHosts::describe() const {
 }
 std::vector<std::string> WriteHosts::steps() const {
   return {"look up the address of the ingress",
-          hosts.empty() ? std::string("remove the lines between tbx's markers; the rest of the hosts file stays")
-                        : fmt::format("write {} between tbx's markers; the rest of the hosts file stays",
+          hosts.empty() ? std::string("remove the lines in tbx's own block; the rest of the hosts file stays")
+                        : fmt::format("write {} into tbx's own block; the rest of the hosts file stays",
                                       counted(hosts.size(), "line"))};
 }
 

@@ -8,16 +8,17 @@ namespace tbx {
 std::string AdoptMachine::describe() const { return fmt::format("take over machine {}", target); }
 std::vector<std::string> AdoptMachine::steps() const {
   return {
-      fmt::format("check that the VM with the ID {} belongs to no other cluster of tbx", machine_id),
-      "save a copy of the VM's notes",
+      fmt::format("check that tbx does not already manage the VM with the ID {} in another cluster", machine_id),
+      "keep a copy of the VM's current Hyper-V notes, for tbx adopt --undo",
       fmt::format("write into the notes that the VM is the node {} of {}; the VM goes on running, and keeps its name",
                   target, mark->cluster)};
 }
 
 std::string ReleaseMachine::describe() const { return fmt::format("give back machine {}", target); }
 std::vector<std::string> ReleaseMachine::steps() const {
-  return {fmt::format("check that tbx took over the VM with the ID {} as {}, by its notes", machine_id, target),
-          "write back the notes that the VM had before; the VM goes on running"};
+  return {
+      fmt::format("check that the notes of the VM with the ID {} say that tbx took it over as {}", machine_id, target),
+      "write back the notes that the VM had before; the VM goes on running"};
 }
 
 }  // namespace tbx

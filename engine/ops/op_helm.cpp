@@ -14,7 +14,7 @@ std::vector<std::string> InstallRelease::steps() const {
 std::string UpgradeRelease::describe() const { return fmt::format("upgrade release {}", target); }
 std::vector<std::string> UpgradeRelease::steps() const {
   return {fmt::format("helm upgrade {} to the chart, version and values from the file", target),
-          "this undoes manual changes to the release's objects"};
+          "undo manual changes to the release's objects"};
 }
 
 std::string UnlockRelease::describe() const { return fmt::format("unlock release {} ({})", target, status); }

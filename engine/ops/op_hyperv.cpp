@@ -56,13 +56,14 @@ std::vector<std::string> EjectImages::steps() const {
 
 std::string CreateDisk::describe() const { return fmt::format("create disk of {} ({}Gi)", target, size_gib); }
 std::vector<std::string> CreateDisk::steps() const {
-  return {
-      fmt::format(
-          "record in the disk's folder that the disk belongs to {}, with its cluster, MAC address and node address",
-          target),
-      mark->image.empty()
-          ? fmt::format("create an empty disk of {}Gi there, which takes space only as it fills", size_gib)
-          : fmt::format("copy {} there, as a disk of {}Gi, which takes space only as it fills", mark->image, size_gib)};
+  return {fmt::format(
+              "record in the disk's folder that the disk belongs to {}, with its cluster, MAC address and node address",
+              target),
+          mark->image.empty()
+              ? fmt::format("create an empty disk of {}Gi there, which uses space on the host only as it fills up",
+                            size_gib)
+              : fmt::format("copy {} there, as a disk of {}Gi, which uses space on the host only as it fills up",
+                            mark->image, size_gib)};
 }
 
 std::string GrowDisk::describe() const { return fmt::format("resize disk of {} to {}Gi", target, size_gib); }
@@ -104,7 +105,7 @@ std::string ConfigureMachine::describe() const {
 }
 std::vector<std::string> ConfigureMachine::steps() const {
   std::vector<std::string> steps{
-      fmt::format("check that the VM with the ID {} is still {}, by its notes", machine_id, target)};
+      fmt::format("check that the notes of the VM with the ID {} still say that it is {}", machine_id, target)};
   if (!settings.empty()) steps.push_back("change the VM's settings to what Talos needs");
   if (!switch_name.empty()) {
     steps.push_back(fmt::format("connect the VM's network card to the switch {}", switch_name));
@@ -126,7 +127,8 @@ std::vector<std::string> StopMachine::steps() const {
 
 std::string DeleteMachine::describe() const { return fmt::format("delete machine {}", target); }
 std::vector<std::string> DeleteMachine::steps() const {
-  return {fmt::format("check that the VM with the ID {} is still {}, by its name and notes", machine_id, target),
+  return {fmt::format("check that the name and the notes of the VM with the ID {} still say that it is {}", machine_id,
+                      target),
           "delete that VM; its disk stays"};
 }
 
@@ -143,8 +145,10 @@ std::vector<std::string> MarkBootstrapped::steps() const {
 
 std::string MarkBooted::describe() const { return fmt::format("mark {} as booted", target); }
 std::vector<std::string> MarkBooted::steps() const {
-  return {fmt::format("write into the small file beside the disk of {}: the disk holds data from now on", target),
-          "note for later plans that VMs on this host can start from copies of Talos' disk image"};
+  return {
+      fmt::format("record in tbx's file beside the disk of {} that Talos has booted from the disk, so it may hold data",
+                  target),
+      "remember for later plans that VMs on this host can boot from Talos' disk image"};
 }
 
 std::string SetProtection::describe() const {
@@ -173,7 +177,7 @@ std::vector<std::string> ChangeToIso::steps() const {
   return {fmt::format("check that the disk of {} holds nothing but the copy of Talos' disk image", target),
           fmt::format("power off the VM with the ID {}", machine_id),
           fmt::format("replace the disk with an empty one of {}Gi, and attach the boot image {}", size_gib, image),
-          "note for later plans that VMs on this host can't start from copies of Talos' disk image"};
+          "remember that VMs on this host can't boot from Talos' disk image, so that later plans use the ISO"};
 }
 
 std::string AwaitAddress::describe() const { return fmt::format("wait for {} to get an address", target); }

@@ -19,7 +19,7 @@ std::vector<std::string> UpgradeKubernetes::steps() const {
   return {fmt::format("pull the images of Kubernetes {} on all nodes", version),
           "upgrade the control plane's pods, one node after the other",
           "upgrade every kubelet, one node after the other",
-          "after an interruption, continue where it stopped: what is upgraded already is skipped"};
+          "if an earlier upgrade was interrupted, skip what is already upgraded"};
 }
 
 std::string ApplyNamespace::describe() const {

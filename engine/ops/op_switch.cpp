@@ -10,14 +10,14 @@ std::vector<std::string> CreateSwitch::steps() const {
   return {fmt::format("create the internal switch {}, which connects only this computer and the VMs of {}", switch_name,
                       target),
           "write into the notes of the switch which cluster it belongs to",
-          "connect the second network card of VMs that this cluster already has"};
+          "if the cluster already has VMs, connect their second network cards to the switch"};
 }
 
 std::string SetHostAddress::describe() const {
   return fmt::format("give the host the address {} on {}", address, switch_name);
 }
 std::vector<std::string> SetHostAddress::steps() const {
-  return {"check that no other network of this computer has these addresses",
+  return {"check that no other network of this computer uses the same subnet",
           fmt::format("turn DHCP off for this computer's network card on the switch {}", switch_name),
           fmt::format("give the card the address {}/{}, which Windows keeps when it restarts", address, prefix_length)};
 }

@@ -14,7 +14,7 @@ namespace {
 
 std::string text_of(const Ownership& ours) {
   const EtcdState& etcd = ours.found().etcd;
-  if (etcd_phase(ours) == EtcdPhase::lost) return "all data is lost: no control plane has a copy of it";
+  if (etcd_phase(ours) == EtcdPhase::lost) return "data lost: no control plane has it (tbx plan shows what to do)";
   if (etcd.presence == Presence::present && !etcd.has_leader) {
     return lost_quorum_facts({ours.wanted(), ours.found(), ours, Purpose::converge, etcd});
   }

@@ -95,7 +95,7 @@ class Page {
   std::string lead() const {
     if (plan_.is_of_sleeper()) return command("start") + " starts it again.";
     if (plan_.converged()) return "There is nothing to do.";
-    if (plan_.actions.empty()) return "Changes are waiting, but something blocks all of them (tbx plan shows what).";
+    if (plan_.actions.empty()) return "There are changes to apply, but all of them are blocked (tbx plan shows why).";
     return fmt::format("{} {} in about {}.", command("apply"),
                        overview_.life == Life::absent ? "makes it" : "makes it match its file",
                        rough_duration(timeline_.total_seconds));
@@ -186,8 +186,8 @@ class Page {
   std::string render_plan() const {
     if (plan_.actions.empty()) return "";
     return fmt::format(
-        "<section class=\"plan\"><h2>{}: {}, about {}</h2>\n{}<p class=\"tip\">Open a line for its steps.</p>"
-        "</section>\n",
+        "<section class=\"plan\"><h2>{}: {}, about {}</h2>\n{}<p class=\"tip\">Click a row to see its "
+        "steps.</p></section>\n",
         overview_.life == Life::absent ? "To make it" : "What an apply would do", counted(plan_.actions.size(), "step"),
         rough_duration(timeline_.total_seconds), plan_chart(plan_, timeline_));
   }

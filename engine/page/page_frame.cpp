@@ -43,7 +43,7 @@ std::string framed_page(const PageFrame& frame) {
       renews ? " data-renews" : "", renews ? "connect-src 'self'; " : "", script_digest(script),
       renews ? reload : std::string_view(), html_text(frame.title), icon(frame.kind), embedded_page_part("page.css"),
       frame.kind, html_marks(), frame.header, frame.is_wide ? "wide" : "", frame.contents,
-      renews ? "Made by tbx watch. This page renews itself after each check."
+      renews ? "Made by tbx watch. This page refreshes itself after each check."
              : "Made by tbx. This page makes no network requests.",
       script);
 }

@@ -35,11 +35,10 @@ class RunPage {
         {.title = headline(),
          .kind = state(),
          .header = fmt::format("<p><b>{}</b></p><p>Began at {}</p>", html_text(run_.cluster), html_time(run_.began_at)),
-         .contents =
-             fmt::format("{}<section class=\"cluster\"><h2>Step by step</h2>\n{}<p class=\"tip\">Open a line for "
-                         "its steps.</p></section>\n{}",
-                         render_verdict(), run_chart(run_, view_.is_under_way ? view_.now_seconds : -1),
-                         is_wide ? "" : "<aside>\n" + aside + "</aside>\n"),
+         .contents = fmt::format("{}<section class=\"cluster\"><h2>Step by step</h2>\n{}<p class=\"tip\">Click a row "
+                                 "to see its steps.</p></section>\n{}",
+                                 render_verdict(), run_chart(run_, view_.is_under_way ? view_.now_seconds : -1),
+                                 is_wide ? "" : "<aside>\n" + aside + "</aside>\n"),
          .is_wide = is_wide,
          .renews_itself = true});
   }
@@ -53,9 +52,9 @@ class RunPage {
   std::string headline() const {
     const std::string done = fmt::format("{} of {} steps are done", run_.count(StepState::done), run_.size());
     if (view_.is_under_way && run_.is_looking)
-      return fmt::format("{} checks what is left to do.", run_.short_command());
+      return fmt::format("{} is checking what is left to do.", run_.short_command());
     if (view_.is_under_way) return fmt::format("{} is running: {}.", run_.short_command(), done);
-    if (!run_.end) return fmt::format("{} was cut off: {}.", run_.short_command(), done);
+    if (!run_.end) return fmt::format("{} was interrupted: {}.", run_.short_command(), done);
     if (run_.end->exit_code == ExitCode::done) return fmt::format("{}: everything was done.", run_.short_command());
     if (run_.end->exit_code == ExitCode::interrupted)
       return fmt::format("{} was stopped: {}.", run_.short_command(), done);

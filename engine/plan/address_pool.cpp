@@ -125,7 +125,7 @@ std::string why_address_pool_moves(const std::string& range, const Observed& fou
     return {};
   }
   if (!pool) {
-    return fmt::format("the address pool {} is not a single range of addresses", range);
+    return fmt::format("the address pool {} is not a single range of addresses, written FIRST-LAST", range);
   }
   if (!contains(*subnet, pool->first) || !contains(*subnet, pool->last)) {
     return fmt::format("the address pool {} is outside the switch's subnet {}", range, subnet_of_services(found));

@@ -59,11 +59,12 @@ class Comeback {
     if (before == nullptr || (before->cpu_count == machine.cpu_count && before->memory_mib == machine.memory_mib)) {
       return {};
     }
-    return builder_.add({ResizeMachine{machine.name, machine.id, before->cpu_count, before->memory_mib},
-                         fmt::format("{} does not start with its new memory and CPUs", machine.name),
-                         Impact::none,
-                         {{"cpus", machine.cpu_count, before->cpu_count},
-                          {"memory", in_mebibytes(machine.memory_mib), in_mebibytes(before->memory_mib)}}});
+    return builder_.add(
+        {ResizeMachine{machine.name, machine.id, before->cpu_count, before->memory_mib},
+         fmt::format("{} failed to start with its new memory and CPUs, so it gets the old ones back", machine.name),
+         Impact::none,
+         {{"cpus", machine.cpu_count, before->cpu_count},
+          {"memory", in_mebibytes(machine.memory_mib), in_mebibytes(before->memory_mib)}}});
   }
 
   /// Starts the machine, and waits until the node accepts pods again, if it did before.

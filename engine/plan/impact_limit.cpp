@@ -26,7 +26,7 @@ Plan limited_to(Plan plan, Impact at_most) {
     plan.refused.push_back(
         {action.op, "at-most",
          fmt::format("the impact of this step is {}, and the highest impact that you allowed (--at-most, or --may of "
-                     "tbx watch) is {}, so tbx carries out no step of this plan",
+                     "tbx watch) is {}, so tbx does not run any step of this plan",
                      enum_name(action.impact), enum_name(at_most))});
   }
   plan.blocked.resize(plan.actions.size());

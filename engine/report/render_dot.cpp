@@ -86,7 +86,7 @@ class DotText {
     if (!plan_.refused.empty()) text += fmt::format(", {} refused", plan_.refused.size());
     if (!plan_.complete()) text += ", not complete";
     if (!options_.longest_chain.empty())
-      text += fmt::format("\nthe longest chain of steps is thick and numbered: {}",
+      text += fmt::format("\nthick, numbered arrows mark the longest chain of steps: {}",
                           counted(options_.longest_chain.size(), "step"));
     return text;
   }

@@ -36,7 +36,7 @@ std::string also_on(const StepGroup& group) {
   if (group.as_well.empty()) return "";
   const std::string_view order = group.at_once == 1 ? ", then" : ",";
   const std::string limit = group.at_once > 1 ? fmt::format(", at most {} nodes at once", group.at_once) : "";
-  return fmt::format("{} the same on {}{}", order, markdown_text(node_ranges(group.as_well, "…")), limit);
+  return fmt::format("{} the same steps on {}{}", order, markdown_text(node_ranges(group.as_well, "…")), limit);
 }
 
 std::vector<std::string> disturbing_lines(const Plan& plan, const std::vector<PlanSection>& outline) {
@@ -59,7 +59,7 @@ std::vector<std::string> disturbing_lines(const Plan& plan, const std::vector<Pl
 
 std::vector<std::string> blocked_lines(const Plan& plan) {
   if (plan.blocked.empty()) return {};
-  return {fmt::format("\n{} for a refused step, and will not start.\n",
+  return {fmt::format("\n{} for a step that was refused, and so will not start.\n",
                       counted(plan.blocked.size(), "action waits", "actions wait"))};
 }
 
@@ -178,8 +178,9 @@ std::string plan_to_markdown(const Plan& plan, double estimate_seconds, std::siz
     return std::move(page).take();
   }
   const std::vector<PlanSection> outline = outline_of(plan, Folding::on);
-  page.add(fmt::format("### Plan for {}: {}\n\n", cluster,
-                       plan.actions.empty() ? "no step can be done now" : counted(plan.actions.size(), "action")));
+  page.add(fmt::format(
+      "### Plan for {}: {}\n\n", cluster,
+      plan.actions.empty() ? "no step can run now, for the reasons below" : counted(plan.actions.size(), "action")));
   page.add(summary_of(plan, estimate_seconds));
   // Each part leaves room for the next ones, so that a long list of disturbing steps does not push out the refusals.
   page.add_lines(disturbing_lines(plan, outline), most_bytes / 2);

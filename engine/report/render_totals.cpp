@@ -110,7 +110,7 @@ std::string disturbed_text(const Plan& plan, std::string_view dots) {
 void append_header(std::string& out, const Plan& plan, const RenderOptions& options) {
   const TextStyle& style = options.style;
   std::vector<std::string> lines = notices_of(plan, options);
-  if (lines.empty()) lines.emplace_back("no step can be done now");
+  if (lines.empty()) lines.emplace_back("no step can run now, for the reasons below");
   append_wrapped(out, painted(Ink::bold, printable(plan.cluster), style) + ": ", lines.front(), style);
   for (const std::string& line : std::span(lines).subspan(1)) append_wrapped(out, "  ", line, style);
   if (!plan.refused.empty()) {

@@ -202,7 +202,7 @@ class StatusText {
     }
     std::string text =
         counted(plan_.actions.size(), "action is needed to match the file", "actions are needed to match the file");
-    if (plan_.actions.empty()) text = "Changes are waiting, but something blocks all of them (tbx plan shows what)";
+    if (plan_.actions.empty()) text = "There are changes to apply, but all of them are blocked (tbx plan shows why)";
     if (!plan_.refused.empty()) text += fmt::format("; {} refused", plan_.refused.size());
     if (!plan_.complete()) text += "; not everything could be checked";
     append_wrapped(out_, "", text + ". To see the plan:", style_);

@@ -14,7 +14,7 @@ std::string release_after(const Op& op) {
   if (const auto* kubernetes = std::get_if<UpgradeKubernetes>(&op)) return "Kubernetes " + kubernetes->version;
   const auto* talos = std::get_if<UpgradeTalos>(&op);
   if (talos == nullptr) return {};
-  return fmt::format("Talos {}{}", talos->version, talos->from == talos->version ? " with another schematic" : "");
+  return fmt::format("Talos {}{}", talos->version, talos->from == talos->version ? " with a different schematic" : "");
 }
 
 bool prepares(const Op& op) {

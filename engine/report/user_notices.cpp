@@ -54,7 +54,7 @@ class Notices {
     if (noticed_.upgrades_kubernetes) {
       const bool is_alone = options_.control_planes == 1;
       say(fmt::format("Kubernetes is upgraded node by node{}",
-                      is_alone ? "; kubectl and the API are briefly unavailable" : ""));
+                      is_alone ? "; the Kubernetes API is briefly unavailable" : ""));
     }
     say_others();
     if (said_.empty() && !plan_.actions.empty()) say("no running node or pod is disturbed");
@@ -118,7 +118,7 @@ class Notices {
     const Names with_the_api = without(restarted, without(restarted, noticed_.control_planes));
     if (options_.control_planes == 1 && with_the_api.size() == 1) {
       const std::string& node = *with_the_api.begin();
-      say(fmt::format("kubectl and the API are unavailable for about {}, while {} restarts",
+      say(fmt::format("the Kubernetes API is unavailable for about {}, while {} restarts",
                       duration_text(seconds_away(node)), printable(node)));
       restarted.erase(node);
     }

@@ -146,8 +146,8 @@ Verdict why_not_bootstrap(const Asked& asked, std::string_view node) {
   }
   note_passed(asked.passed, "bootstrap-once", [&] {
     return fmt::format(
-        "no VM's notes say that etcd was bootstrapped, {} is the node to bootstrap, and no other control plane has "
-        "etcd's data",
+        "etcd can be bootstrapped on {}: tbx has no record of an earlier bootstrap, and no other control plane has "
+        "etcd data",
         node);
   });
   return std::nullopt;

@@ -48,12 +48,11 @@ Verdict fits_beside_those_that_go(const Asked& asked, std::int64_t of_all) {
   if (going.empty() || of_all < asked.found.host.memory_mib) return std::nullopt;
   const std::string who =
       going.size() > 3 ? fmt::format("{} nodes", going.size()) : fmt::format("{}", fmt::join(going, ", "));
-  return Refusal{
-      "host-size",
-      fmt::format("the host has {} of memory, and old and new nodes together need {}: tbx deletes {} only when the new "
-                  "nodes are Ready. Apply in two steps: first leave out the new nodes, and keep the others at their "
-                  "old size; then apply the whole file",
-                  memory_text(asked.found.host.memory_mib), memory_text(of_all), who)};
+  return Refusal{"host-size",
+                 fmt::format("the host has {} of memory, and old and new nodes together need {}: tbx deletes {} only "
+                             "when the new nodes are Ready. Apply in two steps: first a file that only removes the old "
+                             "nodes, then the file with the new nodes and sizes",
+                             memory_text(asked.found.host.memory_mib), memory_text(of_all), who)};
 }
 
 Verdict fits_host(const Asked& asked, const std::string& node, int cpu_count, std::int64_t memory_mib) {
@@ -159,9 +158,10 @@ Verdict why_not_absent(const Asked& asked, const std::string& node) {
   }
   return Refusal{
       "renamed-machine",
-      fmt::format("the notes of the VM {0} (ID {1}) say that it is {2}. If it is {2} under another name, rename it "
-                  "back: {3}. If it is a copy, empty its notes: Get-VM -Id {1} | Set-VM -Notes ''. Then apply again",
-                  machine->name, machine->id, node, rename_advice(*machine, node))};
+      fmt::format(
+          "the VM {0} (ID {1}) is marked as the node {2} in its notes, but has a different name. If you renamed it, "
+          "rename it back: {3}. If it is a copy, empty its notes: Get-VM -Id {1} | Set-VM -Notes ''. Then apply again",
+          machine->name, machine->id, node, rename_advice(*machine, node))};
 }
 
 Verdict why_not_make_machine(const Asked& asked, const CreateMachine& op) {
@@ -239,14 +239,15 @@ std::string foreign_machine_reason(const Asked& asked, const Machine& machine) {
   const bool holds_disk_of_ours = disk != nullptr && asked.ours.is_ours(*disk) && disk->attached_to == machine.id;
   if (holds_disk_of_ours && !disk->mark.adopted_disk.empty()) {
     return fmt::format(
-        "the notes of the VM {} don't say that tbx manages it, though tbx took it over once: tbx adopt "
-        "writes them again",
+        "the notes of the VM {} don't say that tbx manages it, although tbx took it over earlier: run tbx adopt to "
+        "restore the notes",
         machine.name);
   }
   if (holds_disk_of_ours) {
     return fmt::format(
-        "the VM {0} (ID {1}) has the disk of {0}, but its notes no longer say that tbx made it: somebody changed them. "
-        "Empty the notes (Get-VM -Id {1} | Set-VM -Notes ''), then apply again: tbx writes the notes again",
+        "the VM {0} (ID {1}) uses the disk of this cluster's node {0}, but the VM's notes no longer say that tbx made "
+        "it: somebody changed them. Empty the notes (Get-VM -Id {1} | Set-VM -Notes ''), then apply again: tbx writes "
+        "the notes again",
         machine.name, machine.id);
   }
   if (machine.mark.cluster == asked.wanted.name) {

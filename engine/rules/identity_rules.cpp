@@ -79,15 +79,14 @@ Verdict why_not_take_over(const Asked& asked, const AdoptMachine& op) {
                    fmt::format("the VM for {} is no longer the one that tbx found: run tbx adopt again", op.target)};
   }
   if (asked.ours.known_by(machine->bios_guid).size() > 1) {
-    return Refusal{"identity",
-                   fmt::format("several VMs have the BIOS GUID of {}, so all but one are copies: remove the copies, "
-                               "then run tbx adopt again",
-                               machine->name)};
+    return Refusal{"identity", fmt::format("several VMs have the BIOS GUID of {}, so all but one are copies: keep the "
+                                           "VM that runs the node, remove the others, then run tbx adopt again",
+                                           machine->name)};
   }
   note_passed(asked.passed, "identity",
               [&] { return fmt::format("the VM {} still has the ID {}", machine->name, op.machine_id); });
   if (!machine->mark.cluster.empty() && !asked.ours.is_ours(*machine)) {
-    return Refusal{"not-ours", fmt::format("the notes of the VM {} say that it belongs to the cluster {} of tbx",
+    return Refusal{"not-ours", fmt::format("the notes of the VM {} say that tbx already manages it, in the cluster {}",
                                            machine->name, machine->mark.cluster)};
   }
   note_passed(asked.passed, "not-ours",

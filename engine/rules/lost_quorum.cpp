@@ -108,9 +108,11 @@ std::string lost_quorum_text(const Asked& asked) {
   const std::string advice =
       left_out.empty()
           ? recovery_advice(asked.wanted, survivor_of(asked))
-          : fmt::format("The disks of {0} still hold etcd's data. To use it: {1}", fmt::join(left_out, ", "),
-                        numbered_steps({"add these nodes to the file again (controlPlane.count)", "run tbx apply",
-                                        "when all members of etcd are healthy, remove the nodes again"}));
+          : fmt::format(
+                "The disks of {0} still hold etcd's data. To recover the cluster from that data: {1}",
+                fmt::join(left_out, ", "),
+                numbered_steps({"add these nodes to the file again (controlPlane.count)", "run tbx apply",
+                                "when all members of etcd are healthy, lower controlPlane.count, and apply again"}));
   const char* patience =
       may_elect_a_leader(asked)
           ? " etcd may still be electing a leader, or its disks may be slow: check again in a "
@@ -147,9 +149,10 @@ std::string recovery_advice(const ClusterSpec& wanted, const Survivor& survivor)
     steps.push_back(
         fmt::format("restore the snapshot on one control plane: {} bootstrap --recover-from=FILE", talosctl));
   } else {
-    steps.push_back(fmt::format(
-        "the newest etcd data is on {} (older snapshots are in {}). Copy it: {} cp /var/lib/etcd/member/snap/db ./",
-        survivor.node, snapshots, talosctl_for(wanted, survivor.address)));
+    steps.push_back(
+        fmt::format("the newest etcd data is on {} (older snapshots are in {}). Copy that data to this computer: {} cp "
+                    "/var/lib/etcd/member/snap/db ./",
+                    survivor.node, snapshots, talosctl_for(wanted, survivor.address)));
     steps.push_back(
         fmt::format("wipe etcd on each control plane that runs: {} reset --graceful=false --reboot "
                     "--system-labels-to-wipe EPHEMERAL",

@@ -69,7 +69,7 @@ Verdict same_member(const Asked& asked, const std::string& node, const std::stri
   }
   return Refusal{
       "identity",
-      fmt::format("etcd's member {} belongs to {} now, and belonged to {} when the plan was made. Make a new plan", id,
+      fmt::format("etcd's member {} now belongs to {}, but belonged to {} when the plan was made. Make a new plan", id,
                   member->node.empty() ? "a node that never started" : member->node, node)};
 }
 
@@ -132,9 +132,9 @@ Verdict leads_no_more(const Asked& asked, std::string_view node) {
 Verdict no_other_raised_alarm(const Asked& asked, const std::string& member) {
   const auto is_own = [&](const std::string& alarm) { return alarm.find(member) != std::string::npos; };
   if (std::ranges::all_of(asked.etcd.alarms, is_own)) return std::nullopt;
-  return Refusal{"etcd-alarm",
-                 fmt::format("etcd has raised an alarm ({}): tbx removes no healthy member until the alarm is cleared",
-                             alarms_text(asked.etcd))};
+  return Refusal{"etcd-alarm", fmt::format("etcd has raised an alarm ({}): tbx removes no healthy member until you "
+                                           "have removed its cause and cleared it (talosctl etcd alarm disarm)",
+                                           alarms_text(asked.etcd))};
 }
 
 }  // namespace
@@ -176,7 +176,7 @@ Verdict why_not_remove_member(const Asked& asked, const RemoveEtcdMember& op) {
     return Refusal{
         "identity",
         fmt::format(
-            "the etcd member on {0} is healthy, so {0} has to leave etcd on its own, and no other node may remove it",
+            "the etcd member on {0} is healthy, so tbx does not remove it by force: {0} has to leave etcd by itself",
             op.target)};
   }
   return quorum_allows(asked, may_remove(asked.etcd, op.member_id));
@@ -248,21 +248,23 @@ Verdict why_not_give_up_data(const Asked& asked, const Disk& disk) {
   if (asked.etcd.presence == Presence::present && asked.etcd.has_leader &&
       count.healthy - (is_healthy ? 1 : 0) >= quorum_of(count.voters)) {
     note_passed(asked.passed, "bootstrap-once", [&] {
-      return fmt::format("the other members keep etcd's data: {} of {} are healthy without {}, and a quorum needs {}",
-                         count.healthy - (is_healthy ? 1 : 0), count.voters, disk.node, quorum_of(count.voters));
+      return fmt::format(
+          "the other members keep etcd's data: {} of {} voting members stay healthy without {}, and a quorum needs {}",
+          count.healthy - (is_healthy ? 1 : 0), count.voters, disk.node, quorum_of(count.voters));
     });
     return std::nullopt;
   }
-  return Refusal{"bootstrap-once", fmt::format("the disk {} may hold the only copy of etcd's data: tbx replaces it "
-                                               "only while the other members have a quorum",
-                                               disk.path)};
+  return Refusal{"bootstrap-once",
+                 fmt::format("the disk {} may hold the only copy of etcd's data: tbx replaces it only while the other "
+                             "members have a quorum. Start the other control planes, then apply again",
+                             disk.path)};
 }
 
 Verdict why_not_upgrade_with_alarm(const Asked& asked) {
   if (!asked.etcd.alarms.empty()) {
-    return Refusal{"etcd-alarm",
-                   fmt::format("etcd has raised an alarm ({}): nothing is upgraded until the alarm is cleared",
-                               alarms_text(asked.etcd))};
+    return Refusal{"etcd-alarm", fmt::format("etcd has raised an alarm ({}): nothing is upgraded until you have "
+                                             "removed its cause and cleared it (talosctl etcd alarm disarm)",
+                                             alarms_text(asked.etcd))};
   }
   note_passed(asked.passed, "etcd-alarm", [] { return "etcd has raised no alarm"; });
   return std::nullopt;

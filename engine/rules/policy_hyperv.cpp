@@ -177,11 +177,9 @@ Verdict check(const Asked& asked, const ChangeToIso& op) {
   const Disk* disk = asked.ours.disk(op.target);
   const bool is_fresh = disk != nullptr && asked.ours.is_ours(*disk) && is_fresh_copy(*disk);
   if (!is_fresh || may_have_a_node(asked, op.target)) {
-    return Refusal{
-        "identity",
-        fmt::format(
-            "the disk of {} may hold data by now, not only the copy of Talos' disk image, so tbx does not replace it",
-            op.target)};
+    return Refusal{"identity", fmt::format("the disk of {} may hold data by now, so tbx does not swap it for an empty "
+                                           "one. To discard the data, replace the node (tbx apply --replace)",
+                                           op.target)};
   }
   note_passed(asked.passed, "identity",
               [&] { return fmt::format("the disk of {} holds nothing but a copy of Talos' disk image", op.target); });

@@ -62,9 +62,9 @@ Verdict why_not_install(const Asked& asked, const std::string& node) {
   auto verdict = may_have_data ? why_not_give_up_data(asked, *disk) : Verdict{};
   if (verdict) {
     verdict->reason += fmt::format(
-        ". {0} runs from the boot image: if it got a machine config now, Talos would overwrite that disk. Take the "
-        "image out of its DVD drive and restart {0}, so that it boots from the disk, or start the other control planes "
-        "first",
+        ". {0} has booted from the ISO: if it got a machine config now, Talos would install itself and erase the disk. "
+        "Take the ISO out of its DVD drive and restart {0}, so that it boots from the disk, or start the other control "
+        "planes first",
         node);
   }
   return verdict;
@@ -85,11 +85,11 @@ Verdict why_not_bring_network(const Asked& asked, const ApplyConfig& op) {
   const std::string now = name_in(talos->config);
   const std::string wanted = name_in(op.config);
   if (now == wanted || wanted == json_text("none")) return std::nullopt;
-  return Refusal{"one-disruption",
-                 fmt::format("{0} has {1} {2} in its machine config, and with {3} Talos would install a second network "
-                             "beside the one that the pods use. Put this into the file's patches: cluster: {{network: "
-                             "{{cni: {{name: {2}}}}}}}",
-                             op.target, path, now, wanted)};
+  return Refusal{
+      "one-disruption",
+      fmt::format("the machine config of {0} sets {1} to {2}. Changing it to {3} would make Talos install a second pod "
+                  "network. Put this into the file's patches: cluster: {{network: {{cni: {{name: {2}}}}}}}",
+                  op.target, path, now, wanted)};
 }
 
 Verdict check(const Asked& asked, const ApplyConfig& op) {

@@ -101,10 +101,11 @@ Verdict pods_follow(const Asked& asked, const ConnectNodes& op) {
   if (std::ranges::any_of(helm.releases, is_cilium)) {
     return std::nullopt;
   }
-  return Refusal{"no-change-yet",
-                 fmt::format("several nodes can move to another switch only if their pod network is Cilium, and this "
-                             "cluster has another one: set network.ownSwitch to {}, or create a new cluster",
-                             !op.is_own)};
+  return Refusal{
+      "no-change-yet",
+      fmt::format("a cluster with more than one node can move to another switch only if its pod network is Cilium, and "
+                  "this cluster does not use Cilium: set network.ownSwitch to {}, or create a new cluster",
+                  !op.is_own)};
 }
 
 Verdict can_be_reached_there(const Asked& asked, const ConnectNodes& op) {
@@ -113,9 +114,10 @@ Verdict can_be_reached_there(const Asked& asked, const ConnectNodes& op) {
     return asked.ours.is_ours(machine) && machine.mark.node_address.empty();
   });
   if (!have_addresses) {
-    return Refusal{"no-change-yet",
-                   "the cluster's own switch needs nodes with fixed addresses, and this cluster has none. Set "
-                   "network.ownSwitch to false, or create a new cluster and leave out nodeSubnet: none"};
+    return Refusal{
+        "no-change-yet",
+        "network.ownSwitch needs nodes with fixed addresses, but not all nodes of this cluster have one. Set "
+        "network.ownSwitch to false, or create a new cluster from a file without the line \"nodeSubnet: none\""};
   }
   if (!host.own_switch.subnet.empty() || host.administrator != Presence::absent) {
     return std::nullopt;
@@ -131,7 +133,7 @@ Verdict can_be_reached_there(const Asked& asked, const ConnectNodes& op) {
 Verdict all_are_at_rest(const Asked& asked, const ConnectNodes& op) {
   const auto wait_for = [&](const std::string& what) {
     return Refusal{"unfinished-change", fmt::format("{}, and the nodes can move to the switch {} only while all nodes "
-                                                    "are healthy. tbx apply will move them then",
+                                                    "are healthy. When they are, run tbx apply again",
                                                     what, op.switch_name)};
   };
   for (const Machine& machine : asked.found.host.machines) {

@@ -12,7 +12,7 @@ enum class ExitCode {
   failed = 1,        ///< bad input or usage, a failed action, a lock held by somebody else, a question answered no
   changes = 2,       ///< drift and plan --detailed-exitcode: there are some
   refused = 3,       ///< by a safety rule, or a plan file whose facts moved
-  unobservable = 4,  ///< something needed could not be checked
+  unobservable = 4,  ///< Hyper-V, Talos or Kubernetes could not be checked
   not_converged = 5,
   interrupted = 130,
 };

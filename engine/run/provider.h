@@ -38,7 +38,7 @@ struct ApplyContext {
 
 /// What apply() gives for an op that was stopped before anything was done about it.
 inline tl::unexpected<Error> stopped_before_it_began(const Op& op) {
-  return failure(ErrorKind::cancelled, id_of(op) + " was stopped before it began");
+  return failure(ErrorKind::cancelled, id_of(op) + " was cancelled before it started");
 }
 
 /// One external system. Calls may come from several threads at once.

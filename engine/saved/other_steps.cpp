@@ -50,15 +50,15 @@ bool is_same_change(const Change& left, const Change& right) {
 /// Empty: they do the same.
 std::string difference(const LastingStep& saved, const LastingStep& now) {
   if (saved.action->impact != now.action->impact) {
-    return fmt::format("would now have another impact: {} instead of {}", enum_name(now.action->impact),
+    return fmt::format("would now have a different impact: {} instead of {}", enum_name(now.action->impact),
                        enum_name(saved.action->impact));
   }
   if (saved.is_blocked != now.is_blocked) {
     return now.is_blocked ? "would start in the saved plan, but now has to wait for a refused step"
-                          : "had to wait for a refused step, and can start now";
+                          : "was blocked by a refused step in the saved plan, but can start now";
   }
   if (std::ranges::equal(saved.action->changes, now.action->changes, is_same_change)) return {};
-  return "would now change something else than in the saved plan: " + now.action->reason;
+  return "would now make a different change than in the saved plan: " + now.action->reason;
 }
 
 }  // namespace
@@ -69,7 +69,8 @@ std::vector<OtherStep> other_steps(const Plan& saved, const Plan& now) {
   std::vector<OtherStep> others;
   for (const auto& [id, step] : before) {
     const auto same = after.find(id);
-    const std::string how = same == after.end() ? "would not be done now" : difference(step, same->second);
+    const std::string how =
+        same == after.end() ? "is in the saved plan, but is no longer needed" : difference(step, same->second);
     if (!how.empty()) others.push_back({id, how});
   }
   for (const auto& [id, step] : after) {

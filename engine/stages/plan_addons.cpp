@@ -212,7 +212,7 @@ void pull_images_early(const Planning& planning, const AddonSteps& addons, const
     const bool gets_all = node.has_image_cache && node.spec->schedulable;
     if (node.boot == Boot::blank && node.talos_ready.exists() && !gets_all) {
       planning.builder.add(
-          {PullImages{node.spec->name}, "its pods need the images as soon as the Kubernetes API answers"},
+          {PullImages{node.spec->name}, "the addon's pods need the images as soon as the Kubernetes API answers"},
           {node.talos_ready});
     }
   }

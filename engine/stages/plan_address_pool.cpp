@@ -61,7 +61,7 @@ Step plan_address_pool(const Planning& planning, const AddonSteps& addons) {
   if (std::string taken = why_address_pool_is_taken(asked, planning.found); !taken.empty()) {
     return planning.builder.refuse(
         ApplyAddressPool{server->name, asked},
-        {"address-taken", taken + ": set other addresses as the addon's pool, or leave pool out"});
+        {"address-taken", taken + ": set the addon's pool to other addresses, or remove the pool key"});
   }
   std::string to = asked.empty() ? pool_to_be(planning, now) : asked;
   const Step pool = planning.builder.add({ApplyAddressPool{server->name, asked},

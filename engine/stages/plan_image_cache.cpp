@@ -102,19 +102,20 @@ void release_image_caches(const Planning& planning, const Foundation& base, cons
     }
     Step stopped;
     if (is_on) {
-      const Step pulled =
-          node.spec->schedulable
-              ? planning.builder.add(
-                    {PullImages{name, true},
-                     "pods may move to this node later, when the ISO with the images is no longer there"},
-                    {node.talos_ready})
-              : Step{};
-      stopped = planning.builder.add({StopImageCache{name}, "the node has all images that it needs", Impact::in_place},
-                                     {node.configured, node.talos_ready, node.ready, pulled});
+      const Step pulled = node.spec->schedulable
+                              ? planning.builder.add({PullImages{name, true},
+                                                      "the node needs its own copy of the images, so that pods can "
+                                                      "still start after the ISO is ejected"},
+                                                     {node.talos_ready})
+                              : Step{};
+      stopped = planning.builder.add(
+          {StopImageCache{name}, "the node has copied the container images, and no longer needs the ISO",
+           Impact::in_place},
+          {node.configured, node.talos_ready, node.ready, pulled});
     }
-    const Step ejected = planning.builder.add(
-        {EjectImages{name, node.boot == Boot::blank ? "" : node.machine->id}, "the node has all images that it needs"},
-        {stopped, node.ready});
+    const Step ejected = planning.builder.add({EjectImages{name, node.boot == Boot::blank ? "" : node.machine->id},
+                                               "the node has copied the container images, and no longer needs the ISO"},
+                                              {stopped, node.ready});
     for (const auto& [addon, ready] : addons.ready) {
       planning.builder.order(ready, stopped.exists() ? stopped : ejected);
     }

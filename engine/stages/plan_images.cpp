@@ -69,12 +69,13 @@ void change_to_iso(const Planning& planning, Foundation& base, NodePlan& node) {
   const std::string& name = node.spec->name;
   const std::string iso = iso_name(planning, base);
   const Machine* silent = silent_copy(planning);
-  const std::string reason =
-      planning.wanted.starts_from_iso ? "the file says that new nodes start from the ISO"
-      : silent != nullptr
-          ? fmt::format("{} has run for several minutes from a copy of the disk image, but got no address",
-                        silent->name)
-          : "VMs on this host can't start from copies of the disk image";
+  const std::string reason = planning.wanted.starts_from_iso ? "the file says that new nodes start from the ISO"
+                             : silent != nullptr
+                                 ? fmt::format(
+                                       "{} got no IP address within several minutes of booting from "
+                                       "the disk image, so tbx uses the ISO instead",
+                                       silent->name)
+                                 : "VMs on this host can't boot from Talos' disk image, so tbx uses the ISO instead";
   const Step changed = planning.builder.add({ChangeToIso{name, node.machine->id, iso, node.spec->disk_gib},
                                              reason,
                                              Impact::none,

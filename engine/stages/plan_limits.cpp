@@ -45,10 +45,9 @@ void check_subnets(const Planning& planning, const NodePlan& node, Step& no_new_
     if (!config_changes(node.spec->role, now.empty() ? FlatConfig{} : FlatConfig{{path, now}}, as_config).empty()) {
       no_new_nodes = planning.builder.refuse(
           ApplyConfig{node.spec->name, {}},
-          {"network-subnets",
-           fmt::format(
-               "network.{0} can't change after a cluster is created, and {1} runs with {2}: set network.{0} back", key,
-               node.spec->name, now.empty() ? "Talos' default" : now)});
+          {"network-subnets", fmt::format("network.{0} can't change after a cluster is created, and {1} runs with {2}: "
+                                          "undo your change of network.{0}",
+                                          key, node.spec->name, now.empty() ? "Talos' default" : now)});
     }
   };
   check(planning.wanted.network.pod_subnet, "cluster.network.podSubnets", "podSubnet");
@@ -74,8 +73,8 @@ void check_pod_ranges(const Planning& planning, const Nodes& nodes, Step& no_new
   no_new_nodes = planning.builder.refuse(
       StartMachine{first->spec->name, ""},
       {"addresses-exhausted",
-       fmt::format("each node needs a /{} of podSubnet {} for its pods. The subnet has room for "
-                   "{}, and there would be {} nodes{}. {}",
+       fmt::format("each node needs a /{} of podSubnet {} for its pods. The subnet has room for only {} of these "
+                   "ranges, but there would be {} nodes{}. {}",
                    ranges->node_prefix_length, ranges->subnet, ranges->count, needed, others,
                    is_living ? std::string("Use fewer nodes: podSubnet can't be changed after the first apply")
                              : fmt::format("Set network.podSubnet to {} or a larger subnet",

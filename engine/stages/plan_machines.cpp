@@ -220,7 +220,7 @@ Step plan_secrets(const Planning& planning) {
   }
   const std::string& cluster = planning.wanted.name;
   return planning.builder.add({GenerateSecrets{cluster},
-                               fmt::format("cluster {} has no secrets", cluster),
+                               fmt::format("cluster {} has no Talos secrets (secrets.yaml) yet", cluster),
                                Impact::none,
                                {{"secrets", Existence::absent, Existence::present}}});
 }

@@ -82,7 +82,7 @@ std::vector<Change> hosts_changes(const Planning& planning, Step address_pool, c
 
 std::string hosts_reason(const std::vector<Change>& changes) {
   if (changes.empty()) {
-    return "the ingress may get another address";
+    return "the IP address of the ingress controller may change";
   }
   return changes.size() == 1 ? "1 line of the hosts file differs"
                              : fmt::format("{} lines of the hosts file differ", changes.size());

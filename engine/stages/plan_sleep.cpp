@@ -47,7 +47,7 @@ Step mark_asleep(PlanBuilder& builder) {
     return {};
   }
   return builder.add({MarkAsleep{cluster},
-                      "after this, only tbx start starts the VMs again",
+                      "so that the VMs stay off until you run tbx start",
                       Impact::none,
                       {{"state", "awake", "asleep"}}});
 }

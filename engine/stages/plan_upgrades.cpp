@@ -19,7 +19,7 @@ UpgradeTurn upgrade_node(const Planning& planning, const Membership& membership,
   const NodePlan& node = nodes[index];
   const std::string& name = node.spec->name;
   PlanBuilder& builder = planning.builder;
-  std::string reason = from == to ? fmt::format("{} runs another Talos schematic than the file sets", name)
+  std::string reason = from == to ? fmt::format("{} runs a different Talos schematic than the one in the file", name)
                                   : fmt::format("{} runs Talos {}", name, from);
   UpgradeTalos upgrade{name, from, to, installer_image(planning.wanted, to)};
   Step drained;

@@ -245,8 +245,9 @@ class Waking {
     if (write.hosts.empty() || (changes.empty() && !pool.exists())) {
       return {};
     }
-    return builder_.add({std::move(write), "the ingress may get another address", Impact::none, std::move(changes)},
-                        {pool});
+    return builder_.add(
+        {std::move(write), "the IP address of the ingress controller may change", Impact::none, std::move(changes)},
+        {pool});
   }
 
   void await_route(const RouteSpec& route, Step address) {

@@ -106,7 +106,8 @@ Step add_network_card(const Planning& planning, const Machine& machine) {
   return planning.builder.add(
       {AddNetworkCard{machine.name, machine.id, mac_of_second_card(planning.wanted.name, machine.mark),
                       planning.wanted.hyperv.switch_name},
-       fmt::format("{} has one network card, which moves to the cluster's own switch", machine.name),
+       fmt::format("{} needs a second network card, because its only one moves to the cluster's own switch",
+                   machine.name),
        Impact::in_place,
        {{"networkCards", 1, 2}}},
       {planning.own_switch});

@@ -79,9 +79,11 @@ ChangeStep next_step(WatchState& state, const WaitingChanges& changes, const Lim
   const auto attempts = static_cast<std::size_t>(change.attempts);
   if (attempts > pauses_seconds.size()) {
     tell_once(state,
-              message_of(MessageKind::apply_failed, Urgency::critical, state,
-                         fmt::format("{} could not be applied in {} attempts, so tbx watch has stopped trying",
-                                     changes.title, attempts)),
+              message_of(
+                  MessageKind::apply_failed, Urgency::critical, state,
+                  fmt::format(
+                      "{} could not be applied in {} attempts, so tbx watch has stopped trying: run tbx apply yourself",
+                      changes.title, attempts)),
               changes, time);
     return ChangeStep::leave;
   }

@@ -98,8 +98,9 @@ void add_differences(Metrics& metrics, const Plan& pending, const WatchFigures& 
   metrics.gauge("tbx_accepted_fields", "Differences that the cluster file tells tbx to accept.",
                 pending.accepted.size());
   metrics.gauge("tbx_drift_start_timestamp_seconds",
-                "When the oldest difference from the last apply began; 0 if there is none.", figures.drift_start);
-  metrics.begin("tbx_pending_actions", "gauge", "Steps that wait for an apply, by their impact.");
+                "Unix time at which the oldest drift that still exists was first seen; 0 if there is none.",
+                figures.drift_start);
+  metrics.begin("tbx_pending_actions", "gauge", "Number of steps that the next apply would run, by impact.");
   for (const Impact impact : {Impact::none, Impact::in_place, Impact::restart, Impact::disruptive, Impact::data_loss}) {
     metrics.sample(std::ranges::count(pending.actions, impact, &Action::impact), {{"impact", enum_name(impact)}});
   }

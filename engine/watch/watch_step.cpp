@@ -150,7 +150,7 @@ std::string title_of(const News& news, const WatchState& state) {
   std::vector<MessageThing> good = news.closed;
   good.insert(good.end(), news.answering.begin(), news.answering.end());
   return good.size() == 1 ? fmt::format("{} {}", good.front().name, good.front().text)
-                          : fmt::format("{} things are well again", good.size());
+                          : fmt::format("{} problems are resolved", good.size());
 }
 
 MessageKind kind_of(const News& news) {

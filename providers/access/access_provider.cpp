@@ -123,7 +123,7 @@ Status AccessProvider::perform(const AwaitRoute& op, const ApplyContext& context
       }
     }
     if (!pause(stop, options_.poll_seconds)) {
-      return failure(ErrorKind::cancelled, fmt::format("stopped while waiting for {} to answer{}{}", op.target,
+      return failure(ErrorKind::cancelled, fmt::format("interrupted while waiting for {} to answer{}{}", op.target,
                                                        told.empty() ? "" : ": ", told));
     }
   }

@@ -91,8 +91,8 @@ tl::expected<fs::path, ReplaceFailure> write_backup(const fs::path& path, std::s
   FileHandle file = FileHandle::create(place);
   if (file.error() == std::errc::file_exists) {
     return tl::unexpected(ReplaceFailure{
-        ReplaceTrouble::failed, fmt::format("an earlier change was interrupted and left the old text in {}: compare "
-                                            "both files, keep the right text in {}, and delete the backup",
+        ReplaceTrouble::failed, fmt::format("an earlier change was interrupted and left the backup {}: compare it with "
+                                            "{}, correct that file if needed, then delete the backup",
                                             text_from_path(place), text_from_path(path))});
   }
   if (is_permission(file.error())) {

@@ -142,7 +142,8 @@ Result<bool> edit_users_kubeconfig(const fs::path& file, const KubeconfigEntries
     if (replaced) return true;
     if (replaced.error().trouble != ReplaceTrouble::changed_meanwhile) return cannot_change(file, replaced.error().why);
   }
-  return cannot_change(file, "another program keeps changing the file", ErrorKind::busy);
+  return cannot_change(file, "another program keeps changing the file: try again when it has finished",
+                       ErrorKind::busy);
 }
 
 std::vector<fs::path> merged_into(const fs::path& folder) {

@@ -109,7 +109,7 @@ Result<std::string> fetch_file(Tools& tools, const WantedFile& file, const std::
       return failure(ErrorKind::malformed_answer,
                      fmt::format("the file from {} is damaged, or was changed on the way: its SHA-256 is not {}",
                                  file.url, file.checksum),
-                     "A proxy may have sent something else. tbx has deleted the file.");
+                     "A proxy may have sent its own page instead of the file. tbx has deleted the download.");
     }
     const bool is_anew = before > 0 && refuses_the_rest(*output);
     if (is_anew) std::filesystem::remove(file.draft, ignored);

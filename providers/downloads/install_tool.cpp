@@ -60,7 +60,7 @@ Status install_tool(Tools& tools, const ToolSource& source, const fs::path& plac
   if (checksum.empty()) {
     return failure(ErrorKind::malformed_answer,
                    fmt::format("{} has no checksum for {}", source.checksums_url, source.file),
-                   "A proxy may have sent something else: open the address in a browser to check.");
+                   "A proxy may have sent its own page instead of the file: open the URL in a browser to check.");
   }
   take_up(place);
   auto program = fetch_file(tools, {source.url, checksum, draft_of(place)}, stop);

@@ -35,7 +35,7 @@ Status unpack_disk(const std::filesystem::path& packed, const std::filesystem::p
       disk.append({out.data(), output.pos});
       is_full = output.pos == output.size;
     }
-    if (stop.stop_requested()) return failure(ErrorKind::cancelled, "stopped while the disk image was unpacked");
+    if (stop.stop_requested()) return failure(ErrorKind::cancelled, "interrupted while unpacking the disk image");
   }
   if (state != 0) {
     return failure(ErrorKind::malformed_answer,

@@ -31,11 +31,11 @@ class AddressWait {
     const bool lacks_way_out = !machine->mark.own_mac.empty() && machine->addresses.empty();
     if (!machine->dhcp_address.empty() && !lacks_way_out) return talos_at(machine->dhcp_address);
     if (machine->is_silent && is_first_copy(now)) {
-      return never(
-          {ErrorKind::rejected,
-           fmt::format("{} still has no address after several minutes: it does not boot from the disk image {}",
-                       op_.target, machine->mark.image),
-           ""});
+      return never({ErrorKind::rejected,
+                    fmt::format("{} still has no IP address after several minutes, so it probably can't boot from the "
+                                "disk image {}. tbx will use the ISO instead",
+                                op_.target, machine->mark.image),
+                    ""});
     }
     if (now.host.switch_presence == Presence::absent) {
       return never({ErrorKind::rejected,
@@ -45,7 +45,7 @@ class AddressWait {
     }
     if (now.host.switch_subnet.empty()) {
       what_ = fmt::format(
-          "the host has no address on the switch {}, so it can't find {}: in Hyper-V Manager, turn on \"Allow "
+          "the host has no address on the switch {}, so tbx can't find {}: in Hyper-V Manager, turn on \"Allow "
           "management operating system to share this network adapter\" for the switch, or set hyperv.switch to another "
           "switch",
           work_.context.spec.hyperv.switch_name, op_.target);

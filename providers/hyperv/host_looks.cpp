@@ -11,7 +11,7 @@ Result<HostState> HostLooks::fresh(const Host& host, const ClusterSpec& spec, co
   if (seen) choose_node_addresses(spec, found, where_, *seen, stop);
   // Nobody told then whose the addresses are, so nothing of it may serve as a recent look.
   if (seen && stop.stop_requested())
-    seen = failure(ErrorKind::cancelled, "tbx was stopped while it read the state of the host");
+    seen = failure(ErrorKind::cancelled, "interrupted while reading the state of the host");
   const std::scoped_lock lock(mutex_);
   if (!seen) {
     last_.reset();

@@ -36,7 +36,8 @@ struct Meaning {
 };
 
 constexpr std::string_view no_memory =
-    "the host has not enough free memory for the VM: close programs, stop other VMs, or give the nodes less memory";
+    "the host does not have enough free memory for the VM: close programs, stop other VMs, or give the nodes less "
+    "memory";
 constexpr std::string_view no_rights =
     "this user may not use Hyper-V: run tbx as administrator, or join the group Hyper-V Administrators "
     "(S-1-5-32-578) and log on again";
@@ -45,7 +46,8 @@ constexpr std::string_view no_module =
     "it, run Enable-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V-Management-PowerShell";
 
 constexpr std::string_view no_access =
-    "access is denied: run tbx as administrator, and let SYSTEM read the folder of the disks and images";
+    "access is denied: run tbx as administrator, and give the Windows account SYSTEM read access to the folder of the "
+    "disks and images";
 
 /// The first match counts. Sources: the fact sheets of minikube, multipass, vagrant and packer on these codes.
 constexpr std::array meanings{
@@ -55,7 +57,7 @@ constexpr std::array meanings{
     Meaning{"0x80070020", ErrorKind::busy, "another program, such as a virus scanner or a backup, has locked a file"},
     Meaning{"0x80070497", ErrorKind::busy, "another program, such as a virus scanner or a backup, is reading a file"},
     Meaning{"0x800700AA", ErrorKind::busy, "the disk is mounted on the host: unmount it with Dismount-VHD"},
-    Meaning{"0x80070050", ErrorKind::rejected, "a file with this name already exists"},
+    Meaning{"0x80070050", ErrorKind::rejected, "a file with this name already exists: move it away"},
     Meaning{"0x80070070", ErrorKind::rejected, "the drive is full: make room, or set hyperv.path to another drive"},
     Meaning{"0xC03A001A", ErrorKind::rejected,
             "the folder is compressed or encrypted, and Hyper-V can't open virtual disks there: set hyperv.path to "
@@ -70,13 +72,13 @@ constexpr std::array meanings{
     Meaning{"AccessDenied", ErrorKind::rejected, no_access},
     // Source: Microsoft's KB2779204.
     Meaning{"0x80070569", ErrorKind::rejected,
-            "a group policy takes the right \"Log on as a service\" away from the VMs: add NT VIRTUAL MACHINE\\Virtual "
-            "Machines to that policy. Until then, gpupdate /force and Restart-Service vmms may help"},
+            "a group policy denies the VMs the right \"Log on as a service\": add NT VIRTUAL MACHINE\\Virtual Machines "
+            "to that policy. Until then, gpupdate /force and Restart-Service vmms may help"},
     Meaning{"Unspecified,Microsoft.HyperV.PowerShell.Commands.GetVM", ErrorKind::rejected, no_rights},
     Meaning{"Unspecified,Microsoft.HyperV.PowerShell.Commands.GetVMSwitch", ErrorKind::rejected, no_rights},
     // The error when Get-VMSwitch lists all switches and finds none: source minikube#12645.
     Meaning{"ObjectNotFound,Microsoft.HyperV.PowerShell.Commands.GetVMSwitch", ErrorKind::rejected,
-            "Hyper-V's management service does not answer as it should: Restart-Service vmms, or run tbx as "
+            "Hyper-V's management service does not respond correctly: run Restart-Service vmms, or run tbx as "
             "administrator"},
     Meaning{"InvalidState", ErrorKind::busy, "Hyper-V can't do this in the VM's present state"},
     // The error when the scripts call a command with the module's name in front: source PowerShell,

@@ -79,7 +79,7 @@ Result<std::string> fetch_image(const HostWork& work, const std::string& image) 
     if (!answer) return tl::unexpected(answer.error());
     if (at(*answer, {"done"}) == true) return text_at(*answer, {"path"});
     work.context.waiting_for(progress(number_at(*answer, {"bytes"}), number_at(*answer, {"total"})));
-    if (work.stop.stop_requested()) return failure(ErrorKind::cancelled, "stopped while the image was downloaded");
+    if (work.stop.stop_requested()) return failure(ErrorKind::cancelled, "interrupted while downloading the image");
   }
 }
 
@@ -128,7 +128,9 @@ Status perform(const HostWork& work, const DownloadImage& op) {
 
 Status perform(const HostWork& work, const FetchImages& op) {
   if (std::ranges::binary_search(work.context.found.host.images, op.image_cache)) return {};
-  if (!work.makers.fetch_images) return failure(ErrorKind::rejected, "this build of tbx can't fetch container images");
+  if (!work.makers.fetch_images)
+    return failure(ErrorKind::rejected,
+                   "this build of tbx can't download container images in advance: use a release of tbx");
   const auto place = work.ask("image-place", {{"image", op.image_cache}}, ToolEffect::looks);
   if (!place) return tl::unexpected(place.error());
   const fs::path medium = host_file(text_at(*place, {"path"}));

@@ -64,7 +64,7 @@ Result<bool> is_off_by(Moment end, const HostWork& work, const StopMachine& op, 
     saw(seen);
     if (now() >= end) return false;
     if (!pause(work.stop, poll_seconds)) {
-      return failure(ErrorKind::cancelled, "stopped while " + op.target + " shuts down");
+      return failure(ErrorKind::cancelled, "interrupted while waiting for " + op.target + " to shut down");
     }
   }
 }
@@ -87,7 +87,8 @@ class Requests {
   std::string words_for(const Seen& seen) const {
     if (seen.state != "Running") return "the VM is " + seen.state;
     if (guest_will_) return "Talos shuts down";
-    return sent_ > 0 ? "Hyper-V has asked the VM to shut down" : "the system in the VM does not answer Hyper-V";
+    return sent_ > 0 ? "Hyper-V has asked the VM to shut down"
+                     : "the VM's operating system does not respond to Hyper-V's request to shut down";
   }
 
  private:
@@ -112,7 +113,7 @@ Result<bool> is_shut_down_by(Moment end, const HostWork& work, const StopMachine
 Result<bool> is_turned_off_by(Moment end, const HostWork& work, const StopMachine& op) {
   work.context.waiting_for("the VM does not shut down, so it is being powered off hard");
   const auto saw = [&](const Result<Seen>& seen) {
-    work.context.waiting_for(seen ? "the VM is being powered off hard, and its state is " + seen->state
+    work.context.waiting_for(seen ? "waiting for Hyper-V to power off the VM, whose state is " + seen->state
                                   : seen.error().message);
   };
   return is_off_by(

@@ -77,7 +77,7 @@ Result<std::string> ArchiveWriter::add_file(const std::string& name, const fs::p
     is_written = write(read);
     if (stop.stop_requested()) {
       return failure(ErrorKind::cancelled,
-                     fmt::format("stopped while {} was written", text_from_path(place_of_draft(path_))));
+                     fmt::format("interrupted while writing {}", text_from_path(place_of_draft(path_))));
     }
   }
   if (is_written && left > 0) {
@@ -115,8 +115,8 @@ tl::unexpected<Error> ArchiveWriter::cannot_write() const {
   std::string why = said == nullptr ? "the operating system gives no reason" : said;
   if (why.find("temporary file") != std::string::npos) {
     why = fmt::format(
-        "the files are first collected in {}, and that failed: {}. This needs as much free space there as the file "
-        "itself. To use another folder, set {}",
+        "tbx can't write a temporary file in {}: {}. That folder needs as much free space as the finished file takes. "
+        "To use another folder, set {}",
         text_from_path(temporary_folder()), std::generic_category().message(archive_errno(archive_.get())),
         temporary_folder_variable);
   }

@@ -96,7 +96,7 @@ Error worst_of(const std::vector<Result<StoredImage>>& images, const std::vector
   const auto is_there = [](const Result<StoredImage>& image) { return image.has_value(); };
   const auto cause = std::ranges::find_if(images, is_cause);
   if (cause != images.end()) return cause->error();
-  if (!watch.has_given_up()) return {ErrorKind::cancelled, "stopped while container images were fetched", ""};
+  if (!watch.has_given_up()) return {ErrorKind::cancelled, "interrupted while downloading container images", ""};
   const auto missing = static_cast<std::size_t>(std::ranges::find_if_not(images, is_there) - images.begin());
   return {ErrorKind::unreachable,
           fmt::format("the download of {} made no progress for two minutes: check that the image exists and that its "

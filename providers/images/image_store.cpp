@@ -140,7 +140,7 @@ Status ImageStore::bring(const std::string& image, const std::string& name, cons
   return failure(
       ErrorKind::unreachable,
       fmt::format("{} arrived damaged several times: its registry or a proxy interrupts the download", image),
-      "Complete layers are kept: run the same command again to continue.");
+      "The image layers that were fully downloaded are kept: run the same command again to continue.");
 }
 
 ToolCall ImageStore::call_for(const std::string& image, const fs::path& workshop, const fs::path& layers) const {

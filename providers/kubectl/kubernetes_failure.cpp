@@ -89,8 +89,8 @@ constexpr std::array meanings = {
 std::string_view what_to_do(Trouble trouble) {
   switch (trouble) {
     case Trouble::unknown_authority:
-      return "the kubeconfig does not fit the cluster that answers at this address. Delete the "
-             "cluster's own kubeconfig (`tbx kubeconfig` prints its path), and `tbx apply` writes a new one";
+      return "the kubeconfig belongs to a different cluster than the one at this address. Delete the cluster's own "
+             "kubeconfig (`tbx kubeconfig` prints its path), and `tbx apply` writes a new one";
     case Trouble::certificate_expired:
       return "compare the clocks of this computer and the nodes. If they agree, delete the cluster's own kubeconfig "
              "(`tbx kubeconfig` prints its path): `tbx apply` writes a new one";

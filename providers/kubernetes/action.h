@@ -58,7 +58,7 @@ void tell(const KubernetesAction& action, const std::string& waiting_for);
 /// Sleeps until the next look of a wait is due; false when the action is to stop.
 bool pause(const KubernetesAction& action);
 
-/// "stopped while waiting for …"
+/// "interrupted while waiting for …"
 tl::unexpected<Error> cancelled(const std::string& what);
 
 }  // namespace tbx

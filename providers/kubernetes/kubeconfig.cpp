@@ -11,7 +11,8 @@ Status fetch_kubeconfig(const KubernetesAction& action, const ApiEndpoint& endpo
   std::error_code error;
   const std::filesystem::path talosconfig = action.talosconfig();
   if (!std::filesystem::exists(talosconfig, error)) {
-    return failure(ErrorKind::unreachable, "the cluster's talosconfig is missing, so tbx can't ask Talos");
+    return failure(ErrorKind::unreachable,
+                   "the cluster's talosconfig is missing, so tbx can't connect to Talos: tbx apply writes it again");
   }
   ToolCall call = talosctl_call(talosconfig, endpoint, {"kubeconfig", "--merge=false", "--force", "-"});
   Result<CommandOutput> output = action.tools.run(call, action.stop);

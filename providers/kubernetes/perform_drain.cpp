@@ -38,12 +38,12 @@ tl::unexpected<Error> refuse_unmanaged(const std::string& node, const DrainRepor
 }
 
 std::string advice(const DrainReport& report) {
-  return report.blocked.empty() ? "find out why these pods don't end, and apply again"
-                                : "run more replicas on other nodes or loosen the budget, and apply again";
+  return report.blocked.empty() ? "find out why these pods don't terminate, and apply again"
+                                : "run more replicas on other nodes or relax the disruption budget, and apply again";
 }
 
 tl::unexpected<Error> not_drained(const std::string& node, const DrainReport& report, const std::string& why) {
-  return cancelled(why.empty() ? fmt::format("stopped while draining {}", node)
+  return cancelled(why.empty() ? fmt::format("interrupted while draining {}", node)
                                : fmt::format("{} is cordoned, but not drained: {}; {}", node, why, advice(report)));
 }
 

@@ -112,9 +112,12 @@ Status perform(const KubernetesAction& action, const DeleteNode& op) {
   }
   std::string uuid = lower_case(text_at(*node, {"status", "nodeInfo", "systemUUID"}));
   if (!op.system_uuid.empty() && uuid != op.system_uuid) {
-    return failure(ErrorKind::rejected,
-                   fmt::format("the Node {} now belongs to another VM than the one that tbx deletes", op.target),
-                   fmt::format("its systemUUID is {}, not {}", uuid, op.system_uuid));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format(
+            "the Node {} now belongs to a different VM, not to the one that tbx is deleting, so tbx keeps the Node",
+            op.target),
+        fmt::format("its systemUUID is {}, not {}", uuid, op.system_uuid));
   }
   json options = {{"apiVersion", "v1"},
                   {"kind", "DeleteOptions"},

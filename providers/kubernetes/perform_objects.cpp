@@ -43,7 +43,7 @@ Result<std::string> chosen_range(const KubernetesAction& action) {
                  subnet.empty() ? fmt::format("the host has no address on the switch {}, so its subnet is not known: "
                                               "set addons.metallb.pool to a range of free addresses",
                                               action.context.spec.hyperv.switch_name)
-                                : fmt::format("no free addresses are left in {}", subnet));
+                                : fmt::format("no free addresses are left in {} for MetalLB's address pool", subnet));
 }
 
 std::string ingress_class_of(const ClusterSpec& spec) {

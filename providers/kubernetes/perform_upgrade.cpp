@@ -35,7 +35,7 @@ ToolCall upgrade_call(const KubernetesAction& action, const ApiEndpoint& endpoin
   return call;
 }
 
-/// What still runs another version: "the API server runs v1.34.1", "2 of 3 kubelets run another version than v1.35.4
+/// What still runs another version: "the API server runs v1.34.1", "2 of 3 kubelets do not run version v1.35.4
 /// (a, b)". Empty when all is well.
 Result<std::string> what_is_left(const KubernetesAction& action, const std::string& address,
                                  const std::string& version) {
@@ -61,7 +61,7 @@ Result<std::string> what_is_left(const KubernetesAction& action, const std::stri
     return fmt::format("the API server runs {}", *running);
   }
   return others.empty() ? ""
-                        : fmt::format("{} of {} kubelets run another version than {} ({})", others.size(),
+                        : fmt::format("{} of {} kubelets do not run version {} ({})", others.size(),
                                       objects->nodes.size(), version, fmt::join(others, ", "));
 }
 
@@ -104,7 +104,7 @@ Status verify(const KubernetesAction& action, const std::string& address, const 
     }
     tell_once(action, why, told);
     if (!pause(action)) {
-      return cancelled(fmt::format("stopped while Kubernetes was upgraded to {}: {}", version, why));
+      return cancelled(fmt::format("interrupted while upgrading Kubernetes to {}: {}", version, why));
     }
   }
 }
@@ -133,8 +133,10 @@ Status perform(const KubernetesAction& action, const UpgradeKubernetes& op) {
   if (output->exit_code != 0) {
     return talosctl_failure(
         call, *output,
-        is_no_path(*output) ? fmt::format("Kubernetes can't be upgraded to {} in one step", op.version)
-                            : fmt::format("the upgrade of Kubernetes to {} stopped before it was complete", op.version),
+        is_no_path(*output)
+            ? fmt::format("Kubernetes can't be upgraded directly to {}: upgrade one minor release at a time",
+                          op.version)
+            : fmt::format("the upgrade of Kubernetes to {} stopped before it was complete", op.version),
         ErrorKind::rejected);
   }
   return verify(action, endpoint->address, op.version);

@@ -30,7 +30,7 @@ Status wait_until(const KubernetesAction& action, const std::string& what,
       return {};
     }
     if (action.stop.stop_requested()) {
-      return cancelled(fmt::format("stopped while waiting for {}{}{}", what, told.empty() ? "" : ": ", told));
+      return cancelled(fmt::format("interrupted while waiting for {}{}{}", what, told.empty() ? "" : ": ", told));
     }
     bool has_looked = host.look(found);
     if (wait.error && !has_looked) {
@@ -41,7 +41,7 @@ Status wait_until(const KubernetesAction& action, const std::string& what,
       tell(action, told);
     }
     if (!pause(action)) {
-      return cancelled(fmt::format("stopped while waiting for {}{}{}", what, told.empty() ? "" : ": ", told));
+      return cancelled(fmt::format("interrupted while waiting for {}{}{}", what, told.empty() ? "" : ": ", told));
     }
   }
 }
@@ -222,7 +222,10 @@ Status perform(const KubernetesAction& action, const AwaitNodeLost& op) {
     if (!node) {
       return not_yet(node.error().message);
     }
-    return node->ready ? not_yet("the Node is still Ready: its VM may be running somewhere else") : it_is_so();
+    return node->ready ? not_yet(
+                             "the Node is still Ready, although its VM is gone: if a copy of the VM runs on another "
+                             "host, turn it off")
+                       : it_is_so();
   });
 }
 

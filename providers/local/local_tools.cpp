@@ -177,7 +177,7 @@ std::string quoted(const std::string& word) {
 
 Result<CommandOutput> start_and_wait(const ToolCall& call, const std::filesystem::path& program, std::stop_token stop) {
   if (stop.stop_requested()) {
-    return failure(ErrorKind::cancelled, command_line(call) + " was stopped before it began");
+    return failure(ErrorKind::cancelled, command_line(call) + " was cancelled before it started");
   }
   if (program.empty()) {
     return not_there(call.tool);

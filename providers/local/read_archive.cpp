@@ -67,7 +67,7 @@ Result<std::string> file_in_archive(std::string_view tar_gz, std::string_view na
   while (rest.size() >= block_bytes && rest.front() != '\0') {
     const std::string_view header = rest.substr(0, block_bytes);
     const auto size = octal(field(header, 124, 12));
-    if (!size || !has_right_checksum(header)) return damaged("a file in it is unreadable");
+    if (!size || !has_right_checksum(header)) return damaged("it contains a file that can't be unpacked");
     rest.remove_prefix(block_bytes);
     if (*size > rest.size()) return damaged("its end is missing");
     const char kind = header[156];

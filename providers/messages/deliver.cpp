@@ -111,14 +111,15 @@ Status judge(const Answer& answer, const Receiver& receiver) {
   const std::string host = host_of(receiver);
   const std::string status = fmt::format("HTTP {}{}", answer.status, reason_in(answer.body, receiver));
   if (answer.status >= 200 && answer.status < 300) return {};
-  if (answer.status == 0) return failure(ErrorKind::malformed_answer, host + " answers, but not as a web server does");
+  if (answer.status == 0) return failure(ErrorKind::malformed_answer, host + " answers, but not with HTTP");
   if (answer.status == too_many) {
     const std::string wait =
         answer.retry_after_seconds > 0 ? " for " + duration_text(answer.retry_after_seconds) : " for a while";
-    return failure(ErrorKind::busy, fmt::format("{} got too many messages, and takes no more{}", host, wait));
+    return failure(ErrorKind::busy,
+                   fmt::format("{} has reached its rate limit, and accepts no more messages for now{}", host, wait));
   }
   if (answer.status >= 500 || answer.status == 408) {
-    return failure(ErrorKind::unreachable, fmt::format("{} can't take messages now: {}", host, status));
+    return failure(ErrorKind::unreachable, fmt::format("{} can't accept messages now: {}", host, status));
   }
   if (answer.status < 400) {
     return failure(ErrorKind::rejected,

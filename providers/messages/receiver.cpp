@@ -73,7 +73,7 @@ std::string why_unfit(std::string_view address, std::string_view host, ReceiverK
   const bool is_web = address.starts_with("https://") || address.starts_with("http://");
   const bool is_plain = std::ranges::all_of(address, [](char letter) { return letter > ' ' && letter <= '~'; });
   if (!is_web || !is_plain || host.empty()) {
-    return "this is not a whole address: copy all of it, beginning with https://";
+    return "this address is incomplete: copy all of it, beginning with https://";
   }
   if (is_of(host, "webhook.office.com") || is_of(host, "outlook.office.com")) {
     return fmt::format(
@@ -83,7 +83,7 @@ std::string why_unfit(std::string_view address, std::string_view host, ReceiverK
   }
   const std::string_view path = address.substr(0, address.find_first_of("?#"));
   if (kind == ReceiverKind::ntfy && (std::ranges::count(path, '/') != 3 || path.ends_with('/'))) {
-    return "an address of ntfy ends with its topic, as in https://ntfy.sh/my-topic";
+    return "an ntfy address has to end with the topic, as in https://ntfy.sh/my-topic";
   }
   return "";
 }

@@ -37,7 +37,9 @@ Error without_answer(const PowerShellRequest& request, const Exchange& exchange,
     case ExchangeEnd::cancelled:
       return error(ErrorKind::cancelled, "Windows PowerShell was stopped");
     case ExchangeEnd::too_much:
-      return error(ErrorKind::malformed_answer, "Windows PowerShell did not stop printing, so tbx ended it");
+      return error(ErrorKind::malformed_answer,
+                   "Windows PowerShell printed too much output, so tbx stopped it: run the command again, and report "
+                   "this if it repeats");
     case ExchangeEnd::ended:
       return error(ErrorKind::unreachable,
                    "Windows PowerShell ended without an answer" +
@@ -48,7 +50,7 @@ Error without_answer(const PowerShellRequest& request, const Exchange& exchange,
   return error(ErrorKind::malformed_answer,
                exchange.answer.number == 0  ? "Windows PowerShell could not read what tbx sent: run the command again"
                : exchange.answer.number < 0 ? "Windows PowerShell gave an answer that is incomplete, or is not JSON"
-                                            : "Windows PowerShell gave the answer to another request");
+                                            : "Windows PowerShell sent an answer that belongs to a different request");
 }
 
 /// The message, followed by its reason if that is known.
@@ -56,7 +58,7 @@ std::string with_reason(std::string message, const std::string& reason) {
   return reason.empty() ? message : std::move(message) + ": " + reason;
 }
 
-Error stopped_before() { return {ErrorKind::cancelled, "stopped before Windows PowerShell got the request", ""}; }
+Error stopped_before() { return {ErrorKind::cancelled, "interrupted before Windows PowerShell got the request", ""}; }
 
 /// Hyper-V's messages have several lines, but an error is shown in one.
 std::string in_one_line(const std::string& text) {

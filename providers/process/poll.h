@@ -76,7 +76,7 @@ Status wait_until(const std::stop_token& stop, const Tell& tell, const Ask& ask)
       tell(told);
     }
     if (!pause(stop, poll_seconds)) {
-      return failure(ErrorKind::cancelled, "stopped while waiting: " + told);
+      return failure(ErrorKind::cancelled, "interrupted while waiting: " + told);
     }
   }
 }

@@ -220,7 +220,8 @@ RunnerEvent SimRunner::wait(double until_seconds) {
     }
     double next = next_time(until_seconds);
     if (next == never) {
-      fail_all({ErrorKind::timed_out, "nothing in the simulated world will change any more", ""});
+      fail_all(
+          {ErrorKind::timed_out, "the simulation is stuck: nothing in the simulated world will change any more", ""});
     } else if (sleep_until(next)) {
       go_on_to(next);
     }

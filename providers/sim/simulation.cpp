@@ -94,13 +94,15 @@ Status Simulation::go_on(double to_seconds) {
 Status Simulation::perform_with_faults(LiveWorld& live, const Op& op, const Setting& setting) {
   std::string name(traits_of(op).name);
   if (take_armed(live, name)) {
-    return failure(ErrorKind::rejected, fmt::format("{} failed on {}, as fail-next asked for", name, target_of(op)),
-                   "simulated fault");
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("{} failed on {} on purpose, as requested with tbx world FILE fail-next", name, target_of(op)),
+        "simulated fault");
   }
   if (happens(live, options_.faults.fails_before)) {
     ++fault_counts_.failed_before;
     return failure(ErrorKind::unreachable, fmt::format("{} of {} got no answer", name, target_of(op)),
-                   "simulated fault, before the effect");
+                   "simulated fault: the step failed before it changed anything");
   }
   Status status = perform(live, op, setting);
   if (status && std::holds_alternative<StartMachine>(op) && !options_.systems.contains(System::talos)) {
@@ -108,8 +110,10 @@ Status Simulation::perform_with_faults(LiveWorld& live, const Op& op, const Sett
   }
   if (status && happens(live, options_.faults.fails_after)) {
     ++fault_counts_.failed_after;
-    status = failure(ErrorKind::outcome_unknown, fmt::format("the answer to {} of {} was lost", name, target_of(op)),
-                     "simulated fault, after the effect");
+    status =
+        failure(ErrorKind::outcome_unknown,
+                fmt::format("the reply to {} of {} was lost, so the step may or may not have run", name, target_of(op)),
+                "simulated fault: the step made its change, but its reply was lost");
   }
   return status;
 }
@@ -160,7 +164,8 @@ std::string Simulation::why_hidden(System system) {
   const std::string& name = enum_name(system);
   if (std::ranges::binary_search(world().disturbances.hidden, name)) {
     std::string file = file_.path().empty() ? "FILE" : file_.path().string();
-    return fmt::format("{} is hidden (tbx world {} unhide {} brings it back)", name, file, name);
+    return fmt::format("{} was made unreachable in this simulated world (to undo that: tbx world {} unhide {})", name,
+                       file, name);
   }
   if (happens(file_.live(), options_.faults.observe_fails)) {
     ++fault_counts_.looks_failed;

@@ -112,8 +112,8 @@ std::string release_section(const World& world, const std::string& name, const S
   std::string text = section("releases of " + name, rows);
   if (!cluster.facts.address_pool.empty()) {
     std::string ingress = ingress_address(world, cluster);
-    text += fmt::format("  address pool {}, ingress at {}\n", cluster.facts.address_pool,
-                        ingress.empty() ? "no address" : ingress);
+    text += fmt::format("  address pool {}, address of the ingress: {}\n", cluster.facts.address_pool,
+                        ingress.empty() ? "none yet" : ingress);
   }
   return text;
 }
@@ -139,8 +139,10 @@ std::string disturbance_section(const World& world) {
     rows.push_back({"at " + clock_text(scheduled.at_seconds), fmt::format("{}", fmt::join(scheduled.words, " "))});
   }
   for (const auto& [cluster, lock] : world.locks) {
-    rows.push_back({"locked", fmt::format("{} by {} since {} ({}){}", cluster, lock.who, lock.since, lock.from,
-                                          is_stale(lock) ? ", stale" : "")});
+    rows.push_back(
+        {"locked",
+         fmt::format("{} by {} since {} ({}){}", cluster, lock.who, lock.since, lock.from,
+                     is_stale(lock) ? "; its process has ended, so the next tbx command takes over the lock" : "")});
   }
   return section("disturbances and locks", rows);
 }
@@ -149,7 +151,7 @@ std::string disturbance_section(const World& world) {
 
 std::string show_world(const World& world) {
   std::string text =
-      fmt::format("virtual time {}\nswitch \"{}\" {}, gateway {}, {}\n", clock_text(world.clock.now_seconds),
+      fmt::format("simulated time {}\nswitch \"{}\" {}, gateway {}, {}\n", clock_text(world.clock.now_seconds),
                   world.host.switch_name, world.host.subnet, world.host.gateway, world.host.arch);
   if (!world.host.images.empty()) {
     text += fmt::format("boot images {}\n", fmt::join(world.host.images, ", "));

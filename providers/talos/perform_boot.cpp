@@ -33,7 +33,10 @@ Waiting stage_of(const NodeAnswer& answer) {
     return not_yet("Talos is in maintenance mode, and waits for its machine config");
   }
   if (answer.state.kind == NodeStateKind::foreign) {
-    return never({ErrorKind::rejected, answer.reach.node + " belongs to another cluster", answer.state.reason});
+    return never(
+        {ErrorKind::rejected,
+         answer.reach.node + " rejects this cluster's credentials: restore the cluster's original secrets.yaml",
+         answer.state.reason});
   }
   if (!parsed) {
     bool answers = answer.reach.port == PortAnswer::open;

@@ -49,7 +49,8 @@ Result<std::string> endpoint_of(const TalosWork& work, const NodeNetwork& networ
       return fmt::format("https://{}:6443", machine->dhcp_address);
     }
   }
-  return failure(ErrorKind::unreachable, "no control plane has an address yet, and the other nodes need one to join");
+  return failure(ErrorKind::unreachable,
+                 "no control plane has an IP address yet, and the other nodes need that address to join the cluster");
 }
 
 Result<ConfigBase> base_of_new(const TalosWork& work, const ApplyConfig& op, const NodeSpec& node,

@@ -30,7 +30,7 @@ const Machine& machine_at(const TalosWork& work, const NodeReach& node) {
 }
 
 tl::unexpected<Error> none_has_an_address(const std::string& cluster) {
-  return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has got an address yet", cluster));
+  return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has an address yet", cluster));
 }
 
 }  // namespace

@@ -82,7 +82,7 @@ Waiting membership_of(const TalosWork& work, const NodeReach& reach) {
   if (own->leader.empty()) {
     return not_yet(state);
   }
-  return own->learner ? not_yet(fmt::format("{}, {} is a learner", state, reach.node)) : it_is_so();
+  return own->learner ? not_yet(fmt::format("{}; {} is still an etcd learner", state, reach.node)) : it_is_so();
 }
 
 }  // namespace
@@ -153,8 +153,9 @@ Status perform(const TalosWork& work, const HandOverLeadership& op) {
   }
   return wait_until(work.stop, work.context.waiting_for, [&]() -> Waiting {
     auto now = status_of(work, *reach);
-    return now && !now->leader.empty() && now->leader != now->id ? it_is_so()
-                                                                 : not_yet("another member of etcd becomes the leader");
+    return now && !now->leader.empty() && now->leader != now->id
+               ? it_is_so()
+               : not_yet("waiting for another etcd member to become the leader");
   });
 }
 

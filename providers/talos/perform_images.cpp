@@ -26,7 +26,8 @@ Status perform(const TalosWork& work, const PullImages& op) {
       break;
     }
   }
-  return work.stop.stop_requested() ? failure(ErrorKind::cancelled, "stopped while images were pulled") : Status();
+  return work.stop.stop_requested() ? failure(ErrorKind::cancelled, "interrupted while pulling container images")
+                                    : Status();
 }
 
 }  // namespace tbx

@@ -10,7 +10,8 @@ namespace tbx {
 /// 1.11 to 1.14: cmd/talosctl/cmd/talos/shutdown.go, v1alpha1_sequencer.go.
 Status ask_to_shut_down(const TalosWork& work, const std::string& node) {
   if (!std::filesystem::exists(work.talosctl.talosconfig())) {
-    return failure(ErrorKind::rejected, "the cluster's talosconfig is missing, so tbx can't ask Talos");
+    return failure(ErrorKind::rejected,
+                   "the cluster's talosconfig is missing, so tbx can't connect to Talos: tbx apply writes it again");
   }
   auto reach = machine_reach(work, node);
   if (!reach) return tl::unexpected(reach.error());

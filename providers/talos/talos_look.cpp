@@ -112,8 +112,8 @@ TalosNode configured_node(const TalosLook& look, const NodeAnswer& answer, const
                   why != all.why_unread.end()    ? why->second
                   : !answer.state.reason.empty() ? answer.state.reason
                   : answer.resources.empty()
-                      ? "the cluster's talosconfig is missing, and Talos does not answer without it"
-                      : "a part of Talos' answer is missing");
+                      ? "the cluster's talosconfig is missing, so tbx can't connect to Talos: tbx apply writes it again"
+                      : "Talos' answer is incomplete");
   }
   talos.schematic = schematic_in(details->second.resources);
   auto data = all.etcd_data.find(node);
@@ -157,7 +157,7 @@ TalosNode node_by_its_answer(const TalosLook& look, const NodeAnswer& answer, co
     case NodeStateKind::foreign:
       talos.reason = fmt::format(
           "{} answers, but its certificate was not made with the secrets in _out/{}: it belongs to another cluster, or "
-          "the secrets were replaced",
+          "the secrets were replaced. Restore the secrets.yaml that the cluster was made with",
           answer.reach.node, look.spec.name);
       return talos;
     case NodeStateKind::unknown:

@@ -141,8 +141,8 @@ Problem no_safe_way(const ReadText& read, const PoolPlace& place, const PoolChan
   const std::string path = origin_of(read, place.path);
   return make_problem(
       *read.source, value_position(read.document, path), path,
-      fmt::format("this line sets the number of nodes of pool {}, and something else in the file uses the same line, "
-                  "so tbx can't change it. Edit the file by hand so that the pool has {}: {}",
+      fmt::format("tbx can't change the number of nodes of pool {} here without changing other parts of the file, for "
+                  "example through a YAML alias. Edit the file by hand so that the pool has {}: {}",
                   in_quotes(place.pool), change.key, change.value));
 }
 
@@ -256,8 +256,13 @@ tl::expected<EditedPools, EditFailure> edit_pools(std::string_view bytes, const 
     return tl::unexpected(EditFailure{std::move(edited.loaded.problems), std::move(edited.loaded.sources), true});
   }
   if (!has_nodes(*edited.loaded.spec, *before.spec, wanted)) {
-    const Problem problem{location.file, 0, 0, "", "this edit would also change other nodes: edit the file by hand",
-                          Problem::error};
+    const Problem problem{
+        location.file,
+        0,
+        0,
+        "",
+        "tbx can't make this edit without changing other nodes of the cluster, too: edit the file by hand",
+        Problem::error};
     return tl::unexpected(EditFailure{{problem}, std::move(edited.loaded.sources), true});
   }
   return edited;

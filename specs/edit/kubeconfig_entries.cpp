@@ -127,7 +127,10 @@ tl::expected<KubeconfigEntries, std::string> entries_of_one_cluster(std::string_
                             .certificate = only(users, "user", certificate_key),
                             .key = only(users, "user", private_key)};
   for (const std::string* part : {&entries.server, &entries.authority, &entries.certificate, &entries.key}) {
-    if (part->empty()) return tl::unexpected<std::string>("it is not the kubeconfig of a single cluster");
+    if (part->empty())
+      return tl::unexpected<std::string>(
+          "the cluster's kubeconfig must have exactly one cluster and one user, with their certificates and key. "
+          "Delete it (`tbx kubeconfig` prints its path), and `tbx apply` writes a new one");
   }
   return entries;
 }
@@ -143,9 +146,9 @@ tl::expected<std::string, std::string> edit_kubeconfig(std::string_view bytes, c
   const Present present(*text, entries);
   const std::string_view foreign = foreign_entry(present);
   if (edit == KubeconfigEdit::merge && !foreign.empty()) {
-    return tl::unexpected(
-        fmt::format("the file already has another {0} named {1}. To delete that one: kubectl config delete-{0} {1}",
-                    foreign, name));
+    return tl::unexpected(fmt::format(
+        "your kubeconfig already has a different {0} named {1}. To delete that one: kubectl config delete-{0} {1}",
+        foreign, name));
   }
   const bool is_any_there = present.has_cluster || present.has_user || present.has_context;
   if (edit != KubeconfigEdit::merge && !is_any_there) return std::string(bytes);

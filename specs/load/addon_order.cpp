@@ -36,7 +36,9 @@ void add_written_order(Loading& loading, AddonWish& wish, const std::vector<std:
       if (!is_new) wish.addon.written_after.push_back(*other);
     } else if (is_listed(loading, *other)) {
       complain(loading, field.path,
-               fmt::format("{} can't come after {}, which is not enabled", wish.addon.name, *other));
+               fmt::format("{} can't be installed after {}, which is not enabled: enable that addon, or remove it from "
+                           "the key after",
+                           wish.addon.name, *other));
     } else {
       complain(loading, field.path,
                fmt::format("{} can't come after {}, which is not among the addons{}", wish.addon.name,
@@ -76,7 +78,10 @@ void report_cycle(Loading& loading, const std::vector<AddonWish>& wishes, const 
     for (const AddonWish& closing : wishes) {
       const Field after = member(closing.field, "after");
       if (!after || std::ranges::count(path, closing.addon.name) == 0) continue;
-      complain(loading, after.path, fmt::format("these addons wait for one another: {}", fmt::join(path, " after ")));
+      complain(loading, after.path,
+               fmt::format(
+                   "these addons wait for one another in a circle: {}. Remove one of these entries from the key after",
+                   fmt::join(path, " after ")));
       return;
     }
   }

@@ -57,9 +57,10 @@ void check_repository(Loading& loading, const AddonWish& wish, const std::string
              fmt::format("the chart {} has no repository: add repo, or write oci://… or a folder like ./{}",
                          in_quotes(wish.addon.chart), wish.addon.chart));
   } else if (!repo.starts_with("https://") && !repo.starts_with("http://")) {
-    complain(loading, member(wish.field, "repo").path,
-             in_quotes(repo) +
-                 " is not a chart repository: its address begins with https://; an oci:// address belongs in chart");
+    complain(
+        loading, member(wish.field, "repo").path,
+        in_quotes(repo) +
+            " is not a chart repository: repo has to begin with https://. Put an oci:// address into chart instead");
   }
 }
 
@@ -146,7 +147,9 @@ AddonWish read_wish(Loading& loading, const Field& field, const std::string& nam
   load_chart(loading, wish);
   load_namespace(loading, wish);
   if (const Field pool = member(field, "pool"); pool && !wish.addon.is_load_balancer) {
-    complain_at_key(loading, pool.path, fmt::format("{} assigns no addresses: only metallb can have a pool", name));
+    complain_at_key(
+        loading, pool.path,
+        fmt::format("{} is not a load balancer, and only metallb has an address pool: remove the key pool", name));
   }
   return wish;
 }

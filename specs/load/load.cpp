@@ -105,7 +105,8 @@ LoadedSpec load_cluster_file(const std::filesystem::path& path, const LoadOption
   const bool is_pattern = location.file.find_first_of("*?") != std::string::npos;
   loaded.problems.push_back(
       {location.file, 0, 0, "",
-       "the file can't be read: " + bytes.error() + (is_pattern ? "; write its name without * and ?" : ""),
+       "the file can't be read: " + bytes.error() +
+           (is_pattern ? "; wildcards (* and ?) don't work here: write the file's exact name" : ""),
        Problem::error});
   return loaded;
 }

@@ -68,17 +68,18 @@ void load_range(Loading& loading, const Field& range, AcceptedField& accepted) {
     if (texts.at(i).empty()) return;
     const auto number = thousandths_of(texts.at(i));
     if (!number) {
-      return complain(loading, bounds[i].path,
-                      fmt::format("{} is not a number that Kubernetes knows, such as 3, 500m or 2Gi, and the key "
-                                  "accept works only for numbers",
-                                  in_quotes(texts.at(i))));
+      return complain(
+          loading, bounds[i].path,
+          fmt::format(
+              "{} is not a Kubernetes quantity, such as 3, 500m or 2Gi, and \"accept\" works only for numeric fields",
+              in_quotes(texts.at(i))));
     }
     numbers.at(i) = *number;
   }
   accepted.lowest = numbers[0];
   accepted.highest = numbers[1];
   if (accepted.lowest <= accepted.highest) return;
-  complain(loading, range.path, fmt::format("the lower number comes first: [{}, {}]", texts[1], texts[0]));
+  complain(loading, range.path, fmt::format("write the lower number first: [{}, {}]", texts[1], texts[0]));
 }
 
 void load_end(Loading& loading, const Field& until, AcceptedField& accepted) {

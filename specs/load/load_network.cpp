@@ -90,11 +90,10 @@ void check_room(Loading& loading, const Subnet& nodes) {
   const std::uint64_t there = address_count(range_of(*nodes.network));
   if (needed <= there) return;
   const std::string path = nodes.field ? nodes.field.path : "/spec/workers";
-  complain(
-      loading, path,
-      fmt::format(
-          "{} has {} addresses, but {} nodes need {}, since workers start at the 51st address: choose a larger subnet",
-          format_network(*nodes.network), there, control_planes + workers, needed));
+  complain(loading, path,
+           fmt::format("{} has {} addresses, but {} nodes need {}, because the first 50 are reserved (workers start at "
+                       "the 51st): choose a larger subnet",
+                       format_network(*nodes.network), there, control_planes + workers, needed));
 }
 
 /// With a switch of its own, the cluster's services get addresses there, where the host finds them.
@@ -121,8 +120,8 @@ void load_pool_of_addresses(Loading& loading, const std::vector<Subnet>& subnets
     const std::uint32_t net = range->first.value >> 24;
     if (net == 0 || net == 127 || net >= 224) {
       complain(loading, pool.path,
-               fmt::format("the address pool {} has addresses that no network card can have, such as those for "
-                           "multicast: use addresses of the switch's DHCP subnet",
+               fmt::format("the address pool {} contains reserved addresses, such as multicast addresses: use "
+                           "addresses of the switch's DHCP subnet",
                            *text));
     }
     loading.spec.metallb_pool = *text;

@@ -86,9 +86,10 @@ void load_labels(Loading& loading, Pool& pool) {
     const auto value = text_of(label);
     if (!value) continue;
     if (!is_label_value(*value)) {
-      complain(loading, label.path,
-               in_quotes(*value) +
-                   " can't be a label's value: use at most 63 letters and digits, with - _ . only between them");
+      complain(
+          loading, label.path,
+          in_quotes(*value) +
+              " can't be a label's value: use at most 63 characters: letters and digits, with -, _ or . between them");
     }
     pool.pattern.labels[key] = *value;
   }
@@ -173,8 +174,8 @@ Pool control_plane_pool(Loading& loading, const Field& spec) {
     complain(loading, path, "a cluster needs at least one control plane");
   } else if (count > 0 && count % 2 == 0) {
     warn(loading, path,
-         fmt::format("{} control planes tolerate no more failures than {}: use {} or {}", count, count - 1, count - 1,
-                     count + 1));
+         fmt::format("{} control planes are no safer than {}, because etcd needs a majority: use {} or {}", count,
+                     count - 1, count - 1, count + 1));
   }
   return pool;
 }
@@ -192,7 +193,7 @@ void check_pool_name(Loading& loading, const Field& name, std::map<std::string, 
     complain(loading, name.path, in_quotes(*text) + " is the control plane's name: call this pool something else");
   } else if (text->starts_with(loading.spec.name + "-")) {
     warn(loading, name.path,
-         fmt::format("{} is taken as the name of a pool, not of a node: its nodes are called {}-{}-01, and so on",
+         fmt::format("{} is the name of a pool, not of a node: the pool's nodes will be called {}-{}-01, and so on",
                      in_quotes(*text), loading.spec.name, *text));
   }
   const int line = value_position(loading.document, name.path).line;
@@ -215,7 +216,8 @@ std::vector<Pool> worker_pools(Loading& loading, const Field& spec) {
     if (is_list) check_pool_name(loading, name, first_lines);
     if (!is_list && name) {
       complain_at_key(loading, name.path,
-                      "a single pool is always called worker: to choose its name, make workers a list");
+                      "a single pool is always called worker. To name it, write workers as a list, like workers: "
+                      "[{name: big, count: 2}]");
     }
     Pool pool;
     pool.short_name = is_list ? text_of(name).value_or("worker") : "worker";

@@ -66,7 +66,7 @@ void check_name(Loading& loading, const std::vector<std::string>& pools, const F
   }
   warn(loading, node.path,
        fmt::format(
-           "the file has no node {}, so this entry protects only a VM with that name, if the host still has one{}",
+           "the file has no node {}, so this entry has no effect unless the host still has a VM with that name{}",
            in_quotes(name), hint));
 }
 

@@ -46,9 +46,9 @@ std::string right_host(const std::string& host) {
   }
   if (host.find('*') != std::string::npos) return "wildcards are not supported: list each name";
   if (host.find('/') != std::string::npos)
-    return "a route always covers all paths: write " + host.substr(0, host.find('/'));
+    return "a route can't have a path, so write only the host name: " + host.substr(0, host.find('/'));
   if (host.find(':') != std::string::npos) {
-    return "a route always uses port 80: write " + host.substr(0, host.find(':'));
+    return "a route always uses port 80, so write only the host name: " + host.substr(0, host.find(':'));
   }
   std::string better = host;
   std::ranges::transform(better, better.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c + 32) : c; });
@@ -87,7 +87,7 @@ void check_host(Loading& loading, const Field& route, const std::string& host) {
   } else if (wants_https(host)) {
     const std::size_t domain = host.rfind('.');
     warning = fmt::format(
-        "browsers open names below {} only with https, but routes use http: choose another domain, like {}.local",
+        "browsers force https for names that end in {}, but routes use http: choose another domain, like {}.local",
         host.substr(domain), host.substr(0, domain));
   }
   if (warning.empty()) return;
@@ -136,7 +136,7 @@ void load_dashboard(Loading& loading, const Field& field, const std::string& nam
   for (const std::string& path : owner->dashboard->unless_false) {
     if (value_at(values, path) != false) continue;
     complain(loading, field.path,
-             fmt::format("route {} leads to a dashboard that is switched off: {} is false in the values of {}",
+             fmt::format("route {} points to a dashboard that is switched off: {} is false in the values of {}",
                          route.host, path, addon->name));
     return;
   }

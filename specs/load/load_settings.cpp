@@ -52,9 +52,10 @@ void load_kubernetes_version(Loading& loading, const Field& field, const std::st
   if (!doubt.empty()) warn(loading, field.path, doubt);
   if (!version) complain(loading, field.path, version.error());
   if (version && talos.empty() && default_talos_version(*version).empty()) {
-    complain(
-        loading, field.path,
-        fmt::format("tbx knows no Talos release that supports Kubernetes {}: set talos.version as well", *version));
+    complain(loading, field.path,
+             fmt::format("tbx knows no Talos release that supports Kubernetes {}: set talos.version to one that does, "
+                         "or choose another Kubernetes version",
+                         *version));
   }
 }
 

@@ -30,13 +30,13 @@ bool is_plan_of_tbx(std::string_view bytes) { return Head(bytes).is_plan(); }
 std::string other_file_of_tbx(std::string_view bytes) {
   const Head head(bytes);
   if (head.has("\"tbxWorld\""))
-    return "this file is a simulated world: give the cluster file first, and this one after --sim";
+    return "this is a simulated world, not a cluster file: pass the cluster file, and this file with --sim";
   if (head.is_drift()) return "this file is a report of tbx drift: give this command the cluster file";
   if (head.is_plan()) {
     return "this file is a saved plan, which only tbx plan and tbx apply can use: give this command the cluster file";
   }
   return head.is_of_tbx() && head.has("\"observed\"")
-             ? "this file is a snapshot of a cluster: give the cluster file first, and this one after --from"
+             ? "this is the output of tbx observe, not a cluster file: pass the cluster file, and this file with --from"
              : "";
 }
 

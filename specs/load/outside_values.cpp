@@ -64,7 +64,7 @@ class Fetching {
         complain(path, text.error());
         continue;
       }
-      if (!text) warn(path, fmt::format("{}, so this value is unknown and is not compared", text.error()));
+      if (!text) warn(path, fmt::format("{}, so tbx can't check whether the cluster has this value", text.error()));
       document_.value[pointer] = text.value_or(std::string(unknown_secret));
       document_.secrets.insert(path);
     }
@@ -103,8 +103,8 @@ class Fetching {
 
  private:
   static constexpr std::string_view no_decryption =
-      "this value is encrypted with SOPS, but can't be decrypted, because this file has no key \"sops\". Keep the "
-      "value in the file that SOPS wrote, and write the name of that file here";
+      "this value is encrypted with SOPS, but can't be decrypted, because it was copied without the \"sops:\" section "
+      "of its file. Leave the value in the file that SOPS wrote, and refer to that file here";
 
   static const json* below(const json* value, const std::string& key) {
     if (value == nullptr || !value->is_structured()) return nullptr;

@@ -69,8 +69,8 @@ Obstacle obstacle_in(const ClusterSpec& wanted, const Field& spec) {
   }
   const Taint& taint = *keeps_pods_off(*tainted);
   const std::string value = taint.value.empty() ? "" : "=" + taint.value;
-  const std::string text = fmt::format("each node that takes workloads has a taint, such as {}{}:{}", taint.key, value,
-                                       taint_effect_name(taint.effect));
+  const std::string text = fmt::format("each node that may run workloads has a taint, such as {}{}:{}", taint.key,
+                                       value, taint_effect_name(taint.effect));
   if (tainted->role == Role::control_plane) return {member(control_plane, "taints"), text};
   const Field workers = member(spec, "workers");
   for (const Field& pool : workers.value->is_array() ? children(workers) : std::vector<Field>{workers}) {
@@ -93,7 +93,7 @@ void check_places(Loading& loading, const Field& spec) {
   if (homeless.empty()) return;
   const Obstacle obstacle = obstacle_in(wanted, spec);
   warn(loading, obstacle.field.path,
-       fmt::format("no node takes the pods of {}: {}. Add a worker without a taint, set schedulable: true for the "
+       fmt::format("no node can run the pods of {}: {}. Add a worker without a taint, set schedulable: true for the "
                    "control plane, or add tolerations to the values",
                    fmt::join(homeless, ", "), obstacle.text));
 }

@@ -73,7 +73,7 @@ void check_dots(Loading& loading, const WrittenValues& written, const json& valu
     const std::vector<std::string> steps = is_known ? std::vector<std::string>() : steps_in(key);
     if (!steps.empty() && is_meant_as_path(steps, member, known, path == written.path)) {
       warn_at(loading, written, at,
-              fmt::format("Helm reads {} as one key, which the chart does not use: write {}", in_quotes(key),
+              fmt::format("Helm does not split {} at the dots, so the chart ignores it: write {}", in_quotes(key),
                           nested(steps)));
     } else if (member.is_object() && known_below(known, key).is_object()) {
       check_dots(loading, written, member, at, known_below(known, key));
@@ -118,9 +118,9 @@ void check_value_shapes(Loading& loading, const AddonWish& wish, const WrittenVa
   for (const std::string& name : {wish.addon.name, chart_name(wish.addon)}) {
     if (!is_known_chart || !written.value.contains(name) || !written.value[name].is_object()) continue;
     if (wish.entry->values.contains(name)) continue;
-    return warn_at(
-        loading, written, child_path(written.path, name),
-        fmt::format("the chart ignores values below its own name, {}: move them one level up", in_quotes(name)));
+    return warn_at(loading, written, child_path(written.path, name),
+                   fmt::format("the chart ignores values nested under the key {}, its own name: move them one level up",
+                               in_quotes(name)));
   }
   check_dots(loading, written, written.value, written.path, known_values(loading, wish));
 }

@@ -73,9 +73,9 @@ void check_role(Loading& loading, const Patch& patch, PatchedNodes::Kind nodes) 
                    : nodes == PatchedNodes::control_planes ? json("controlplane")
                                                            : json();
   if (patch.value.contains(type) && patch.value[type] != own) {
-    complain_about(
-        loading, patch, type.to_string(),
-        "tbx sets the type of a node, depending on whether it is in controlPlane or workers: leave this out");
+    complain_about(loading, patch, type.to_string(),
+                   "tbx sets machine.type itself, depending on whether the node is in controlPlane or workers: remove "
+                   "it from the patch");
   }
 }
 

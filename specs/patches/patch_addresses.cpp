@@ -62,8 +62,8 @@ class AddressCheck {
   void check_key(const json& card, const std::string& path) {
     if (!card.is_object() || !card.contains("privateKey")) return;
     complain_about(loading_, patch_, path + "/privateKey",
-                   fmt::format("{} nodes would share this key, and WireGuard would take them for a single peer: put "
-                               "the patch into a pool with one node",
+                   fmt::format("{} nodes would share this private key, and WireGuard would take them for a single "
+                               "peer: put the patch into a pool with one node",
                                node_count_),
                    Problem::warning);
   }

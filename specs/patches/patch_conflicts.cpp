@@ -97,8 +97,10 @@ class ConflictCheck {
     Problem problem = place;
     problem.message =
         is_of_tbx
-            ? fmt::format("Talos does not accept {0} together with {1}, which tbx writes: put the settings into {1}",
-                          conflict.kind, older)
+            ? fmt::format(
+                  "Talos does not accept {0} together with {1}, which tbx sets: remove this document, and set the same "
+                  "options in a patch under {1}",
+                  conflict.kind, older)
             : fmt::format("Talos does not accept {} together with {}, which another patch sets: remove one of them",
                           conflict.kind, older);
     loading_.problems.push_back(std::move(problem));

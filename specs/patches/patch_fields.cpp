@@ -177,7 +177,9 @@ class FieldCheck {
     const std::string& version = loading_.spec.talos_version;
     if (reader_.is_open) {
       complain(path,
-               fmt::format("{}, but a new cluster gets {}: set talos.version to a release that fits", when, version),
+               fmt::format("{}, but a new cluster gets Talos {} by default: set talos.version to a release that "
+                           "supports this setting",
+                           when, version),
                Problem::warning);
     } else {
       complain(path, fmt::format("{}, but talos.version is {}", when, version));

@@ -44,8 +44,8 @@ void check_file(Loading& loading, const Patch& patch, const json& file, const st
   const json name = file.value("path", json());
   if (op.is_null() || op == json("")) {
     complain_about(loading, patch, path,
-                   "this file has no op, so Talos would fail at each start: write op: create for a new file, and "
-                   "append or overwrite for an existing one");
+                   "this entry of machine.files has no op, so Talos would fail at each start: write op: create for a "
+                   "new file, and append or overwrite for an existing one");
   } else if (op == "create" && !(name.is_string() && can_be_created(name.get<std::string>()))) {
     complain_about(
         loading, patch, path + (name.is_null() ? "" : "/path"),
@@ -66,8 +66,8 @@ void check_disks(Loading& loading, const Patch& patch) {
   const json disks = value_at(patch.value, place);
   if (!disks.is_array() || disks.empty()) return;
   complain_about(loading, patch, place,
-                 "this needs a second disk, but tbx gives each node only one, which Talos itself uses. Until you "
-                 "attach another disk, no service starts on the node",
+                 "this patch needs a second disk, but tbx gives each node only one. Remove the patch, or attach a "
+                 "second disk in Hyper-V yourself: without it, no service starts on the node",
                  Problem::warning);
 }
 
@@ -108,8 +108,8 @@ void check_own_node(Loading& loading, const Patch& patch) {
   if (is_document && patch.value["kind"] != "KubeNodeConfig") return;
   if (const json own = value_at(patch.value, taints); own.is_object() && !own.empty()) {
     complain_about(loading, patch, taints,
-                   "Kubernetes does not let a worker change its own taints, and would refuse the worker's labels with "
-                   "them: set taints in the pool instead",
+                   "a kubelet may not change its own taints, so Kubernetes would reject the taints and labels of this "
+                   "worker: move the taints from the patch to the pool's \"taints\" key",
                    Problem::warning);
   }
   const json own = value_at(patch.value, labels);
@@ -117,8 +117,8 @@ void check_own_node(Loading& loading, const Patch& patch) {
   for (const auto& [label, value] : own.items()) {
     if (may_worker_set(label) || value.is_object()) continue;
     complain_about(loading, patch, child_path(labels, label),
-                   fmt::format("Kubernetes does not let a worker set {} on itself, and would refuse the worker's other "
-                               "labels with it: set labels in the pool instead",
+                   fmt::format("a kubelet may not set the label {}, so Kubernetes would reject all labels of this "
+                               "worker: move it from the patch to the pool's key labels",
                                label),
                    Problem::warning);
   }
@@ -167,8 +167,9 @@ void check_labels(Loading& loading, const Patch& patch) {
                            " can't be a key here: use letters, digits, \"-\", \"_\" and \".\", as in \"tier\" or "
                            "\"example.org/tier\"");
       } else if (place.ends_with("Labels") && !is_label_value(text)) {
-        complain_about(loading, patch, child_path(place, key),
-                       "a label's value can have at most 63 letters and digits, with - _ . only between them");
+        complain_about(
+            loading, patch, child_path(place, key),
+            "a label's value can have at most 63 characters: letters and digits, with -, _ or . between them");
       } else if (place.ends_with("Taints") && value.is_string() && value != unknown_secret &&
                  !parse_taint_effect(text.substr(text.find(':') + 1))) {
         complain_about(loading, patch, child_path(place, key),
@@ -195,7 +196,8 @@ void check_beside_defaults(Loading& loading, const Patch& patch) {
   const json host_dns = value_at(patch.value, "/machine/features/hostDNS");
   if (host_dns.is_object() && host_dns.value("enabled", json()) == false &&
       host_dns.value("forwardKubeDNSToHost", json()) != false) {
-    warn_of("/machine/features/hostDNS/enabled", "from Talos 1.13 on, this also needs forwardKubeDNSToHost: false");
+    warn_of("/machine/features/hostDNS/enabled",
+            "from Talos 1.13 on, this setting also needs machine.features.hostDNS.forwardKubeDNSToHost: false");
   }
   if (value_at(patch.value, "/machine/features/stableHostname") == true) {
     warn_of("/machine/features/stableHostname", no_host_name);

@@ -24,7 +24,7 @@ constexpr std::array<ManagedKey, 5> managed_keys{{
      "this key would replace the cluster's Talos CA, and tbx could no longer reach the nodes: remove it"},
     {"/cluster/ca",
      "this key would replace the cluster's Kubernetes CA, and tbx could no longer reach the API: remove it"},
-    {"/cluster/id", "tbx needs its own cluster ID to tell clusters apart: leave this out"},
+    {"/cluster/id", "tbx sets the cluster's ID itself, to tell clusters apart: leave this out"},
 }};
 
 /// Mappings that also hold settings of tbx: a node's address, its name, and what tbx needs to reach it.
@@ -59,10 +59,11 @@ void check_subnets(Loading& loading, const Patch& patch) {
     if (!patch.value.contains(pointer)) continue;
     const std::string range = text_of(member(network, key.of_spec)).value_or(key.by_default);
     if (is_same_range(patch.value[pointer], range)) continue;
-    complain_about(loading, patch, place,
-                   fmt::format("the cluster file has a key of its own for {}, which takes one IPv4 range. Remove it "
-                               "here, and write network: {{{}: …}} below spec",
-                               key.of_talos, key.of_spec));
+    complain_about(
+        loading, patch, place,
+        fmt::format(
+            "{} can't be set in a patch. Remove it here, and set one IPv4 range with network: {{{}: …}} below spec",
+            key.of_talos, key.of_spec));
   }
 }
 
@@ -71,9 +72,9 @@ void check_deletion(Loading& loading, const Patch& patch, const std::string& pat
   if (value.at("$patch") != "delete") {
     complain_about(loading, patch, path + "/$patch", "Talos supports only $patch: delete");
   } else if (std::ranges::count(holds_own_settings, path) > 0) {
-    complain_about(
-        loading, patch, path,
-        "this part also holds settings of tbx, such as the node's address: delete only the keys that you added");
+    complain_about(loading, patch, path,
+                   "this patch deletes a section in which tbx has settings of its own, such as the node's address: "
+                   "delete only the keys that you added");
   } else if (is_item && std::ranges::none_of(value.items(), [](const auto& entry) {
                return entry.key() != "$patch" && entry.value().is_string();
              })) {
@@ -89,7 +90,7 @@ void find_deletions(Loading& loading, const Patch& patch, const std::string& pat
     if (lists > (is_item ? 1 : 0)) {
       complain_about(
           loading, patch, path,
-          "Talos can delete only whole items of a list, no keys within them: delete the item, and add it again");
+          "a patch can't delete a key inside a list item: delete the whole item, then add it again without that key");
     } else {
       check_deletion(loading, patch, path, is_item);
     }

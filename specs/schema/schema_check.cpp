@@ -78,7 +78,7 @@ std::vector<Problem> check_cluster_schema(const Document& document) {
 
 std::vector<std::string> schema_violations(const json& document, std::string_view schema_name) {
   const json text = json::parse(embedded_schema(schema_name), nullptr, false);
-  if (text.is_discarded()) return {"there is no schema " + std::string(schema_name)};
+  if (text.is_discarded()) return {"tbx has a bug: it has no built-in schema " + std::string(schema_name)};
   valijson::Schema compiled;
   valijson::SchemaParser parser(valijson::SchemaParser::kDraft7);
   parser.populateSchema(valijson::adapters::NlohmannJsonAdapter(text), compiled);

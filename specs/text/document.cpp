@@ -126,7 +126,7 @@ class Conversion {
       }
       if (!written.insert(name).second) {
         warn(key.at, child_path(path, name),
-             fmt::format("the key {} is given twice, and Helm takes the last", in_quotes(name)));
+             fmt::format("the key {} is given twice, and Helm uses the last value", in_quotes(name)));
       }
       add_member(members, path, name, key, *node.children[i + 1]);
     }

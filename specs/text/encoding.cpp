@@ -58,8 +58,8 @@ tl::expected<std::string, std::string> from_utf16(std::string_view bytes, ByteOr
     const char32_t next = leads && at + 3 < bytes.size() ? unit_at(bytes, at + 2, order) : 0;
     const bool paired = next >= 0xDC00 && next < 0xE000;
     if (code == 0 || (leads && !paired) || (code >= 0xDC00 && code < 0xE000)) {
-      return tl::unexpected(
-          fmt::format("the file is not valid UTF-16 text: there is no character at offset {}; save it as UTF-8", at));
+      return tl::unexpected(fmt::format(
+          "the file is not valid UTF-16 text: it has an invalid character at byte offset {}; save it as UTF-8", at));
     }
     if (leads) {
       code = 0x10000 + ((code - 0xD800) << 10 | (next - 0xDC00));

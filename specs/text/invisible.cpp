@@ -71,8 +71,9 @@ void name_invisible_characters(const Document& document, std::vector<Problem>& p
     const auto found = find_invisible(line);
     if (!found) continue;
     const Position at{problem.line, static_cast<int>(found->at) + 1};
-    problem = make_problem(*document.source, at, problem.path,
-                           found->name + " can't be seen here: delete it, and type a space if one belongs there");
+    problem =
+        make_problem(*document.source, at, problem.path,
+                     found->name + " is an invisible character: delete it, and type a space if one belongs there");
   }
 }
 

@@ -82,7 +82,7 @@ class Reading {
   std::optional<Version> version_at(const std::string& path) {
     const auto version = parse_version(text_at(path));
     if (version && version->major == 1) return version;
-    complain(path, "write a whole version, like v1.13.12");
+    complain(path, "write a full version, like v1.13.12");
     return std::nullopt;
   }
 
@@ -109,7 +109,7 @@ class Reading {
     const std::string etcd = text_at(child_path(path, "etcd"));
     if (!parse_version(etcd + ".0")) complain(child_path(path, "etcd"), "write a minor release, like v3.6");
     if (!latest || !oldest || !newest) return std::nullopt;
-    if (*oldest > *newest) complain(range, "write the oldest Kubernetes release first");
+    if (*oldest > *newest) complain(range, "this range of Kubernetes releases is reversed: write the older one first");
     return TalosRelease{*latest, *oldest, *newest, etcd};
   }
 
@@ -134,7 +134,9 @@ class Reading {
                             return release.latest.minor == wanted->minor;
                           });
     if (wanted && !is_known)
-      complain("/defaultTalos", "the list under the key talos has no release of this minor version: add one");
+      complain("/defaultTalos",
+               "this minor version of Talos is missing from the list under \"talos:\" in this file: add one of its "
+               "releases there");
     return wanted;
   }
 
@@ -159,7 +161,8 @@ std::string why_doubtful(std::string_view what, std::string_view text, const std
   const auto is_same_minor = [&](const Version& each) { return version && each.minor == version->minor; };
   const auto known = std::ranges::find_if(latest, is_same_minor);
   if (known == latest.end() || version->patch <= known->patch + most_since) return "";
-  return fmt::format("{} {} may not exist: the newest that tbx knows is {}", what, text, format_version(*known));
+  return fmt::format("{} {} is newer than the newest release that tbx knows, {}: check that it exists", what, text,
+                     format_version(*known));
 }
 
 [[noreturn]] void broken_list(const std::vector<Problem>& problems) {
@@ -199,8 +202,8 @@ const KnownReleases& known_releases() { return instead() ? *instead() : built_in
 std::string known_trouble_with_talos(std::string_view talos_version) {
   const auto talos = parse_version(talos_version);
   const bool is_deaf = talos && *talos >= Version{1, 13, 0, ""} && *talos < Version{1, 13, 6, ""};
-  return is_deaf ? "Talos 1.13.0 to 1.13.5 ignores Hyper-V's request to shut down: when Windows restarts, its nodes "
-                   "are powered off hard. Set talos.version to v1.13.6 or newer"
+  return is_deaf ? "Talos 1.13.0 to 1.13.5 ignore Hyper-V's request to shut down: when Windows restarts, the nodes are "
+                   "powered off hard. Set talos.version to v1.13.6 or newer"
                  : "";
 }
 

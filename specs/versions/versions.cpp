@@ -194,7 +194,7 @@ std::string why_talos_is_a_guess(std::string_view talos_version) {
   if (!talos || talos->minor <= newest) return {};
   return fmt::format(
       "tbx does not know Talos 1.{} yet, and treats it like 1.{}: update tbx, or set TBX_RELEASES to the path of a "
-      "newer list of releases",
+      "newer copy of specs/releases.yaml from the source code of tbx",
       talos->minor, newest);
 }
 

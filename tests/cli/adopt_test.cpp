@@ -66,7 +66,7 @@ TEST_F(Adopt, ShowsWhatScriptsLeftBehindAndDeletesNoneOfIt) {
   expect(0, "world w.json delete-machine talos-hypv-cp-03");
   const std::string before = read("w.json");
   const std::string shown = expect(3, "adopt --sim w.json --yes").out;
-  EXPECT_TRUE(contains(shown, "\n  - No VM uses the disk talos-hypv-worker-02. It may still have data of pods.\n"));
+  EXPECT_TRUE(contains(shown, "\n  - No VM uses the disk talos-hypv-worker-02. It may still hold data from pods.\n"));
   EXPECT_TRUE(contains(shown, " etcd remove-member "));
   EXPECT_EQ(read("w.json"), before);
 

@@ -133,7 +133,8 @@ TEST_F(AdoptWays, NeverBringASecondPodNetwork) {
   apply();
   const std::string whole = read(file());
   write(file(), whole.substr(0, whole.find("  patches:")));
-  EXPECT_TRUE(contains(expect(3, "apply lab/cluster.yaml --sim w.json --yes").err, "would install a second network"));
+  EXPECT_TRUE(contains(expect(3, "apply lab/cluster.yaml --sim w.json --yes").err,
+                       "would make Talos install a second pod network"));
   write(file(), whole);
   expect(0, "plan lab/cluster.yaml --sim w.json --detailed-exitcode");
 }

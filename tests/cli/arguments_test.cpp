@@ -99,7 +99,8 @@ TEST(Arguments, TheClustersFileMayBeLeftOut) {
   EXPECT_EQ(parsed<ExplainArguments>("explain talos.version"), (ExplainArguments{.subject = "talos.version"}));
   const auto empty = parse_arguments({"apply", "", "--yes"});
   ASSERT_FALSE(empty);
-  EXPECT_EQ(empty.error().message, "an argument is empty: is a variable not set?");
+  EXPECT_EQ(empty.error().message,
+            "an argument is empty: check whether it comes from a shell variable that is not set");
 }
 
 TEST(Arguments, WorldTakesTheRestAsItIs) {
@@ -136,8 +137,9 @@ TEST(Arguments, SaysWhatIsWrong) {
       {"remove", "NODE is missing: the node's name, as Kubernetes shows it"},
       {"remove cluster.yaml", "NODE is missing: the node's name, as Kubernetes shows it"},
       {"scale worker",
-       "POOL=N is missing: the pool (controlPlane, worker or its own name) and its new number of nodes"},
-      {"plan c.yaml d.yaml", "\"d.yaml\" is one argument too many"},
+       "POOL=N is missing: the pool (controlPlane, worker, or a pool's name from the file) and its new number of "
+       "nodes"},
+      {"plan c.yaml d.yaml", "\"d.yaml\" is an unexpected extra argument"},
       {"plan c.yaml --detailed-exitcodes",
        "unknown option \"--detailed-exitcodes\": did you mean \"--detailed-exitcode\"?"},
       {"plan c.yaml --fromat json", "unknown option \"--fromat\": did you mean \"--format\"?"},

@@ -167,8 +167,8 @@ TEST_F(Commands, ValidateFillsInPatternsWhichNoShellOfWindowsDoes) {
     const CommandResult result = expect(0, "validate " + row.pattern);
     EXPECT_EQ(std::ranges::count(result.out, '\n'), row.found) << row.pattern << "\n" << result.out;
   }
-  EXPECT_TRUE(
-      contains(expect(1, "validate nowhere/*.yaml").err, "there is no such file; write its name without * and ?"));
+  EXPECT_TRUE(contains(expect(1, "validate nowhere/*.yaml").err,
+                       "there is no such file; wildcards (* and ?) don't work here: write the file's exact name"));
 }
 
 TEST_F(Commands, TakeANewerListOfReleasesOrSayWhatIsWrongWithIt) {
@@ -311,7 +311,7 @@ TEST_F(Commands, WorldSaysWhatItCanDo) {
 }
 
 TEST_F(Commands, TellOfATalosThatHyperVCannotShutDown) {
-  const std::string trouble = "ignores Hyper-V's request to shut down";
+  const std::string trouble = "ignore Hyper-V's request to shut down";
   const auto name_talos = [](const std::string& version) {
     write("cluster.yaml",
           "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {talos: {" + version + "}}\n");

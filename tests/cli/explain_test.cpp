@@ -39,7 +39,7 @@ TEST_F(ExplainCommand, ADeadlineThatTheFileDoesNotSet) {
   const CommandResult known = expect(0, "explain cluster.yaml deadlines.stop-machine --sim w.json");
   EXPECT_TRUE(contains(known.out, "What the file says\n  value  3 min\n  from   the default\n")) << known.out;
   EXPECT_EQ(expect(1, "explain cluster.yaml deadlines.stop-machin --sim w.json").err,
-            "error: there is no key \"deadlines.stop-machin\": \"stop-machin\" is no kind of action: did you mean "
+            "error: there is no key \"deadlines.stop-machin\": \"stop-machin\" is not a kind of action: did you mean "
             "\"stop-machine\"?\n");
 }
 
@@ -49,7 +49,7 @@ TEST_F(ExplainCommand, WhatCannotBeObservedIsSaidAndTheRestIsExplained) {
   expect(0, "world w.json hide helm");
   expect(0, "explain cluster.yaml start-machine --sim w.json");
   const CommandResult missing = expect(1, "explain cluster.yaml upgrade-release/traefik --sim w.json");
-  EXPECT_TRUE(contains(missing.err, "The plan is not complete: helm is hidden"));
+  EXPECT_TRUE(contains(missing.err, "The plan is not complete: helm was made unreachable"));
 }
 
 TEST_F(ExplainCommand, AKeyOfTheFileWithItsPlaceAndNoSecret) {
@@ -73,7 +73,7 @@ TEST_F(ExplainCommand, EndsWith4WhenWhatItIsAboutIsNotKnown) {
   expect(0, "apply cluster.yaml --sim w.json --yes");
   expect(0, "world w.json hide helm");
   const CommandResult addon = expect(4, "explain cluster.yaml addons.traefik --sim w.json");
-  EXPECT_TRUE(contains(addon.out, "  ?  Helm  could not be checked: helm is hidden"));
+  EXPECT_TRUE(contains(addon.out, "  ?  Helm  could not be checked: helm was made unreachable"));
   expect(0, "explain cluster.yaml controlPlane.cpus --sim w.json");
 }
 

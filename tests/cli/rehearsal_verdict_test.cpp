@@ -40,13 +40,13 @@ TEST(RehearsalVerdict, OfGoodRunsIsAllFigures) {
   const RehearsalVerdict verdict = verdict_of({good(8, 60), good(9, 200), good(10, 100)});
   EXPECT_EQ(exit_code_of(verdict), ExitCode::done);
   EXPECT_EQ(verdict_to_text(verdict, {}),
-            "demo from an empty host: 3 runs, seeds 8 to 10\n"
+            "Simulating demo, starting from an empty host: 3 runs, seeds 8 to 10\n"
             "\n"
             "  longest chain  none, because there was nothing to do\n"
             "  converged      3 of 3\n"
             "  time           min 1 min, median 1 min 40 s, max 3 min 20 s\n"
             "  rounds         min 4, median 4, max 4, in 2 applies\n"
-            "  faults         3 actions failed, 6 answers lost, 9 looks failed, 12 machines\n"
+            "  faults         3 actions failed, 6 answers lost, 9 checks failed, 12 machines\n"
             "                 died\n"
             "  tbx killed     3 times\n"
             "  tried again    9 attempts: start-machine 6, await-api 3\n"
@@ -78,7 +78,7 @@ TEST(RehearsalVerdict, ABrokenRuleIsABugWhateverElseWentWell) {
   EXPECT_TRUE(test::contains(text, "  checked        300 steps: 1 rule broken\n"));
   EXPECT_TRUE(test::contains(text,
                              "\nSeed 10\n"
-                             "  rule quorum broken after 2 min 5 s: etcd lost its quorum by\n"));
+                             "  a bug in tbx broke the rule quorum after 2 min 5 s: etcd lost its quorum by\n"));
   EXPECT_TRUE(test::contains(text, "  tbx simulate cluster.yaml --seed 10 --runs 1 --faults 0.25 --kill\n"));
 }
 

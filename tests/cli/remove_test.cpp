@@ -74,7 +74,7 @@ TEST_F(Remove, RefusesTheLastControlPlaneAndWhatIsProtected) {
 }
 
 TEST_F(Remove, WarnsWhenAnEvenNumberOfControlPlanesIsLeft) {
-  EXPECT_TRUE(contains(expect(0, "remove cluster.yaml lab-cp-02 --yes").err, "warning: 2 control planes tolerate"));
+  EXPECT_TRUE(contains(expect(0, "remove cluster.yaml lab-cp-02 --yes").err, "warning: 2 control planes are no safer"));
 }
 
 TEST_F(Remove, NamesTheNodesThatThereAre) {

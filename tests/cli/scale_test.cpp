@@ -84,12 +84,12 @@ TEST_F(Scale, KnowsTheSinglePoolByBothItsNames) {
 
 TEST_F(Scale, WarnsOfAnEvenNumberOfControlPlanes) {
   const CommandResult result = expect(0, "scale cluster.yaml cp=2");
-  EXPECT_TRUE(contains(result.err, "cluster.yaml:6:25: warning: 2 control planes tolerate no more failures than 1"));
+  EXPECT_TRUE(contains(result.err, "cluster.yaml:6:25: warning: 2 control planes are no safer than 1"));
 }
 
 TEST_F(Scale, SaysThatNothingChanges) {
   EXPECT_EQ(expect(0, "scale cluster.yaml web=2 data=2 cp=1").out,
-            "cluster.yaml already has these numbers of nodes: nothing was changed.\n");
+            "cluster.yaml already has these node counts: nothing was changed.\n");
   expect_untouched();
 }
 
@@ -142,7 +142,7 @@ TEST_F(Scale, SaysWhereToEditByHandWhenItCantBeDoneSafely) {
   write("shared.yaml", shared);
   const CommandResult result = expect(1, "scale shared.yaml cp=5");
   EXPECT_TRUE(
-      contains(result.err, "shared.yaml:5:25: error: this line sets the number of nodes of pool \"control-plane\""));
+      contains(result.err, "shared.yaml:5:25: error: tbx can't change the number of nodes of pool \"control-plane\""));
   EXPECT_TRUE(contains(result.err, "so that the pool has count: 5\n    controlPlane: {count: &n 3}\n"));
   EXPECT_TRUE(contains(result.err, "Nothing was changed."));
   EXPECT_EQ(read("shared.yaml"), shared);

@@ -14,7 +14,7 @@ TEST_F(Simulate, FromAnEmptyHostGivesTheSameBytesForTheSameSeedAndWritesNoFile) 
   const CommandResult first = expect(0, line);
   EXPECT_EQ(expect(0, line).out, first.out);
   EXPECT_NE(expect(0, "simulate cluster.yaml --runs 6 --seed 41 --faults 0.1 --kill").out, first.out);
-  EXPECT_TRUE(contains(first.out, "talos-hypv from an empty host: 6 runs, seeds 40 to 45\n"));
+  EXPECT_TRUE(contains(first.out, "Simulating talos-hypv, starting from an empty host: 6 runs, seeds 40 to 45\n"));
   EXPECT_TRUE(contains(first.out, "  converged      6 of 6\n"));
   EXPECT_TRUE(contains(first.err, "Every run starts from an empty host"));
   EXPECT_FALSE(exists("_out"));
@@ -26,7 +26,7 @@ TEST_F(Simulate, FromAWorldItStartsThereAndLeavesItAlone) {
   const std::string world = read("w.json");
   const std::string talosconfig = read("w.json.out/talos-hypv/talosconfig");
   const CommandResult result = expect(0, "simulate cluster.yaml --runs 4 --faults 0.1 --kill --sim w.json");
-  EXPECT_TRUE(contains(result.out, "talos-hypv from the world in w.json: 4 runs, seeds 1 to 4\n"));
+  EXPECT_TRUE(contains(result.out, "Simulating talos-hypv, starting from the world in w.json: 4 runs, seeds 1 to 4\n"));
   EXPECT_TRUE(contains(result.out, "steps of 10 actions"));
   EXPECT_EQ(read("w.json"), world);
   EXPECT_EQ(read("w.json.out/talos-hypv/talosconfig"), talosconfig);
@@ -42,7 +42,7 @@ TEST_F(Simulate, ARunThatDoesNotConvergeIsListedWithTheCommandThatReplaysIt) {
   expect(0, "world w.json hide hyperv");
   const CommandResult all = expect(5, "simulate cluster.yaml --runs 3 --sim w.json");
   EXPECT_TRUE(contains(all.out, "  converged      0 of 3\n"));
-  EXPECT_TRUE(contains(all.out, "Hyper-V could not be checked: hyperv is hidden"));
+  EXPECT_TRUE(contains(all.out, "Hyper-V could not be checked: hyperv was made"));
   const std::string replay = "simulate cluster.yaml --seed 2 --runs 1 --sim w.json";
   EXPECT_TRUE(contains(all.out, "  tbx " + replay + "\n"));
   const std::string again = expect(5, replay).out;

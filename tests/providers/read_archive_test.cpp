@@ -42,7 +42,7 @@ TEST(ReadArchive, WhatIsNoTarIsDamaged) {
   EXPECT_EQ(file_in_archive("<html>", "a/helm", enough).error().message,
             "the archive is damaged: its data is not complete gzip data");
   EXPECT_EQ(file_in_archive(gzip(std::string(2000, 'x')), "a/helm", enough).error().message,
-            "the archive is damaged: a file in it is unreadable");
+            "the archive is damaged: it contains a file that can't be unpacked");
   EXPECT_FALSE(file_in_archive(gzip(""), "a/helm", enough));
 }
 

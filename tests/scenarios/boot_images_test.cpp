@@ -35,8 +35,9 @@ TEST_F(BootImages, GiveWayToTheIsoWhereNoMachineComesUpFromThem) {
   write_cluster("workers: {count: 1}");
   expect(0, "world w.json ignore-disk-images");
   const std::string told = expect(0, "apply cluster.yaml --sim w.json --yes").err;
-  EXPECT_TRUE(contains(
-      told, "still has no address after several minutes: it does not boot from the disk image v1.13.12-amd64.vhdx"));
+  EXPECT_TRUE(contains(told,
+                       "still has no IP address after several minutes, so it probably can't boot from the disk image "
+                       "v1.13.12-amd64.vhdx"));
   EXPECT_TRUE(contains(told, "boot lab-cp-01 from the ISO v1.13.12-amd64"));
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 

@@ -132,7 +132,7 @@ TEST_F(ASingleControlPlane, ALearnerThatWasLeftBehindIsTakenOffTheList) {
   world("at 68 delete-machine ha-cp-02");
   world("at 69 delete-disk ha-cp-02");
   const std::string log = expect(0, "apply cluster.yaml --sim w.json --yes --events journal.jsonl").err;
-  EXPECT_TRUE(contains(log, "is a learner"));
+  EXPECT_TRUE(contains(log, "is still an etcd learner"));
   EXPECT_TRUE(Journal(read("journal.jsonl")).in_order("remove-etcd-member/ha-cp-02", "await-etcd-member/ha-cp-03"));
   expect(0, "plan cluster.yaml --sim w.json --detailed-exitcode");
 }

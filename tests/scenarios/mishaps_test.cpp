@@ -79,9 +79,9 @@ TEST_F(Mishap, DisksOfControlPlanesThatTheFileNoLongerNamesBringEtcdBack) {
   for (const char* node : {"lab-cp-01", "lab-cp-02", "lab-cp-03"}) world(std::string("delete-machine ") + node);
   name("controlPlane: {count: 1}");
   const std::string told = apply(3).err;
-  EXPECT_TRUE(contains(
-      told,
-      "The disks of lab-cp-02, lab-cp-03 still hold etcd's data. To use it: 1. add these nodes to the file again"));
+  EXPECT_TRUE(contains(told,
+                       "The disks of lab-cp-02, lab-cp-03 still hold etcd's data. To recover the cluster from that "
+                       "data: 1. add these nodes to the file again"));
   EXPECT_FALSE(contains(told, "wipe"));
   make("controlPlane: {count: 3}");
 }

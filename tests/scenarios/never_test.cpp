@@ -43,7 +43,7 @@ TEST_F(Never, IsAnythingDoneToControlPlanesWhoseListCantBeRead) {
 TEST_F(Never, IsAnEvenNumberOfControlPlanesTakenWithoutAWarning) {
   edit("{count: 3}", "{count: 2}");
   EXPECT_TRUE(contains(expect(0, "plan cluster.yaml --sim w.json").err,
-                       "warning: 2 control planes tolerate no more failures than 1: use 1 or 3"));
+                       "warning: 2 control planes are no safer than 1, because etcd needs a majority: use 1 or 3"));
   EXPECT_TRUE(contains(expect(0, "plan cluster.yaml --sim w.json").out, "3 -> 2 members, tolerates 0 failures"));
 }
 

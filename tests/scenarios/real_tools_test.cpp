@@ -186,7 +186,7 @@ TEST_F(ChartsOfARepository, AreNotTakenWhenTheyWereExchangedUnderTheSameVersion)
   apply(0, "you");
   apply(0, "all");
   repository.pack("two");
-  EXPECT_TRUE(contains(apply(1, "me").err, "has replaced hello-1.0.0.tgz without a new version"));
+  EXPECT_TRUE(contains(apply(1, "me").err, "now serves a different hello-1.0.0.tgz under the same version"));
 }
 
 class KilledInTheLab : public CommandTest {

@@ -25,7 +25,8 @@ TEST_F(RefusedPlan, IsRefusedWhenAMachineWasPoweredOff) {
 TEST_F(RefusedPlan, NamesAThingThatIsGoneAndNoMoreThanTen) {
   save_on_a_living_cluster();
   expect(0, "world w.json delete-machine lab-worker-01");
-  EXPECT_TRUE(contains(refused(3), "  host.machines[lab-worker-01]\n    existed, and is gone now\n"));
+  EXPECT_TRUE(
+      contains(refused(3), "  host.machines[lab-worker-01]\n    existed when the plan was made, and is gone now\n"));
   edit("lab/cluster.yaml", "{count: 1,", "{count: 13,");
   EXPECT_TRUE(contains(refused(3), "  and 2 more\n"));
 }
@@ -44,7 +45,8 @@ TEST_F(RefusedPlan, IsRefusedWhenTheSpecWasEdited) {
   edit("lab/cluster.yaml", "cpus: 4", "cpus: 8");
   EXPECT_TRUE(contains(refused(3), "  cluster.yaml: nodes.lab-worker-01.cpu_count\n    was 4, is 8\n"));
   edit("lab/cluster.yaml", "count: 1, cpus: 8", "count: 2, cpus: 4");
-  EXPECT_TRUE(contains(refused(3), "  cluster.yaml: nodes.lab-worker-02\n    did not exist, and exists now\n"));
+  EXPECT_TRUE(contains(
+      refused(3), "  cluster.yaml: nodes.lab-worker-02\n    did not exist when the plan was made, and exists now\n"));
 }
 
 TEST_F(RefusedPlan, IsRefusedWhenAValueFileWasEdited) {
@@ -70,15 +72,17 @@ TEST_F(RefusedPlan, BeforeTheClusterHasSecretsIsBoundToAllButThem) {
   edit("lab/values/monitoring.yaml", "swordfish", "catfish");
   expect(0, "apply plans/p.json --sim w.json --yes");
   expect(0, "plan lab/cluster.yaml --sim w.json --detailed-exitcode");
-  EXPECT_TRUE(contains(with_slashes(refused(3)), "  w.json.out/lab/secrets.yaml\n    did not exist, and exists now\n"));
+  EXPECT_TRUE(contains(with_slashes(refused(3)),
+                       "  w.json.out/lab/secrets.yaml\n    did not exist when the plan was made, and exists now\n"));
 }
 
 TEST_F(RefusedPlan, NamesAFileThatIsGone) {
   save_on_a_living_cluster();
   std::filesystem::remove("lab/values/monitoring.yaml");
-  EXPECT_TRUE(contains(refused(3), "  lab/values/monitoring.yaml\n    existed, and is gone now\n"));
+  EXPECT_TRUE(
+      contains(refused(3), "  lab/values/monitoring.yaml\n    existed when the plan was made, and is gone now\n"));
   std::filesystem::remove("lab/cluster.yaml");
-  EXPECT_TRUE(contains(refused(3), "  lab/cluster.yaml\n    existed, and is gone now\n"));
+  EXPECT_TRUE(contains(refused(3), "  lab/cluster.yaml\n    existed when the plan was made, and is gone now\n"));
 }
 
 TEST_F(RefusedPlan, EditedByHandIsRefused) {

@@ -138,7 +138,7 @@ TEST_F(SavedPlan, WithNothingToDoDoesNothing) {
 
 TEST_F(SavedPlan, NeverOverwritesTheSpecAndSaysWhereItCantBeWritten) {
   EXPECT_TRUE(contains(expect(1, "plan lab/cluster.yaml --sim w.json -o lab/cluster.yaml").err,
-                       "lab/cluster.yaml is the cluster's own file"));
+                       "the plan would overwrite the cluster file lab/cluster.yaml"));
   EXPECT_EQ(read("lab/cluster.yaml"), spec);
   EXPECT_TRUE(contains(expect(1, "plan lab/cluster.yaml --sim w.json -o nowhere/p.json").err, "can't be written"));
 }

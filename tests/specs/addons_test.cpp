@@ -241,11 +241,11 @@ TEST(AddonProblems, OfNamesAndCharts) {
   EXPECT_EQ(problems_in("addons: [{name: own, chart: ./own}]"),
             Lines{"5:31: error: there is no chart in \"./own\": \"./own/Chart.yaml\" can't be read"});
   EXPECT_EQ(problems_in("addons: [{name: metallb, pool: 127.0.0.1-127.0.0.3}]"),
-            Lines{"5:34: error: the address pool 127.0.0.1-127.0.0.3 has addresses that no network card can have, such "
-                  "as those for multicast: use addresses of "
-                  "the switch's DHCP subnet"});
-  EXPECT_EQ(problems_in("addons: [{name: cilium, pool: 10.0.0.1}]"),
-            Lines{"5:27: error: cilium assigns no addresses: only metallb can have a pool"});
+            Lines{"5:34: error: the address pool 127.0.0.1-127.0.0.3 contains reserved addresses, such as multicast "
+                  "addresses: use addresses of the switch's DHCP subnet"});
+  EXPECT_EQ(
+      problems_in("addons: [{name: cilium, pool: 10.0.0.1}]"),
+      Lines{"5:27: error: cilium is not a load balancer, and only metallb has an address pool: remove the key pool"});
   EXPECT_EQ(problems_in("addons: [traefik]"),
             Lines{"5:12: warning: traefik needs a load balancer, and none of the addons provides one: add metallb, or "
                   "let it use a port of the nodes, with these values: service: {spec: {type: NodePort}}, ports: {web: "
@@ -261,9 +261,11 @@ TEST(AddonProblems, OfOrderAndReadiness) {
       (Lines{"5:44: error: metallb can't come after \"cilum\", which is not among the addons: did you mean \"cilium\"?",
              "5:51: error: metallb can't come after itself"}));
   EXPECT_EQ(problems_in("addons: [{name: cilium, enabled: false}, {name: metallb, after: [cilium]}]"),
-            Lines{"5:68: error: metallb can't come after cilium, which is not enabled"});
+            Lines{"5:68: error: metallb can't be installed after cilium, which is not enabled: enable that addon, or "
+                  "remove it from the key after"});
   EXPECT_EQ(problems_in("addons: [metallb, {name: traefik, after: [monitoring]}, monitoring]"),
-            Lines{"5:44: error: these addons wait for one another: traefik after monitoring after traefik"});
+            Lines{"5:44: error: these addons wait for one another in a circle: traefik after monitoring after traefik. "
+                  "Remove one of these entries from the key after"});
   EXPECT_EQ(problems_in("addons: [{name: cilium, ready: [Deploymnt a/b, Deployment]}]"),
             (Lines{"5:35: error: tbx can't wait for \"Deploymnt\": did you mean \"Deployment\"?",
                    "5:50: error: \"Deployment\" does not name an object to wait for: write it like \"Deployment "
@@ -274,7 +276,7 @@ TEST(AddonProblems, OfValueFilesStandInThoseFiles) {
   const std::string keys = "addons: [{name: cilium, valuesFile: v.yaml}]";
   EXPECT_EQ(problems_in(keys), Lines{"5:39: error: \"v.yaml\" can't be read: there is no such file"});
   EXPECT_EQ(problems_in(keys, {{"v.yaml", "a: 1\na: 2\n"}}),
-            Lines{"v.yaml:2:1: warning: the key \"a\" is given twice, and Helm takes the last"});
+            Lines{"v.yaml:2:1: warning: the key \"a\" is given twice, and Helm uses the last value"});
   EXPECT_EQ(problems_in(keys, {{"v.yaml", "- a\n"}}),
             Lines{"v.yaml:1:1: error: Helm values have to be a mapping, such as replicas: 2"});
 }
@@ -295,7 +297,7 @@ TEST(RouteProblems, NameTheAddonThatIsMissing) {
 TEST(RouteProblems, NameTheValueThatSwitchesADashboardOff) {
   EXPECT_EQ(problems_in("addons: [metallb, traefik, {name: monitoring, values: {grafana: {enabled: false}}}]\n"
                         "routes: {g.lab.local: grafana}"),
-            Lines{"6:25: error: route g.lab.local leads to a dashboard that is switched off: grafana.enabled is false "
+            Lines{"6:25: error: route g.lab.local points to a dashboard that is switched off: grafana.enabled is false "
                   "in the values of monitoring"});
 }
 

@@ -11,9 +11,9 @@ namespace {
 using Numbers = std::vector<int>;
 
 std::string by_hand(const std::string& place, const std::string& pool, const std::string& wanted) {
-  return place + ": this line sets the number of nodes of pool \"" + pool +
-         "\", and something else in the file uses the same line, so tbx can't change it. Edit the file by hand so that "
-         "the pool has " +
+  return place + ": tbx can't change the number of nodes of pool \"" + pool +
+         "\" here without changing other parts of the file, for example through a YAML alias. Edit the file by hand so "
+         "that the pool has " +
          wanted + "\n";
 }
 

@@ -90,7 +90,7 @@ TEST(HandedOn, WhatPeopleExpectOtherwiseGetsAWarning) {
   EXPECT_EQ(problems_in(app + "values: {y: 1}}]"),
             Lines{"5:88: warning: Helm reads the key y as true: put it in quotes"});
   EXPECT_EQ(problems_in(app + "values: {a: 1, a: 2}}]"),
-            Lines{"5:94: warning: the key \"a\" is given twice, and Helm takes the last"});
+            Lines{"5:94: warning: the key \"a\" is given twice, and Helm uses the last value"});
   EXPECT_EQ(problems_in(app + "values: {id: 1234567890123456789}}]"),
             Lines{"5:92: warning: Helm keeps only 15 digits of a number, so 1234567890123456789 becomes "
                   "1234567890123456768: put it in quotes"});

@@ -126,11 +126,10 @@ TEST(KubeconfigEntries, LeaveEntriesOfOtherClustersAlone) {
   const std::string other_context = "contexts:\n- name: lab\n  context: {cluster: prod, user: jo}\n";
   for (const auto& [file, what] :
        {std::pair(other_cluster, "cluster"), std::pair(other_user, "user"), std::pair(other_context, "context")}) {
-    EXPECT_EQ(
-        edited(file, KubeconfigEdit::merge),
-        fmt::format(
-            "refused: the file already has another {0} named lab. To delete that one: kubectl config delete-{0} lab",
-            what));
+    EXPECT_EQ(edited(file, KubeconfigEdit::merge),
+              fmt::format("refused: your kubeconfig already has a different {0} named lab. To delete that one: kubectl "
+                          "config delete-{0} lab",
+                          what));
     EXPECT_EQ(edited(file, KubeconfigEdit::refresh), file);
     EXPECT_EQ(edited(file, KubeconfigEdit::remove), file);
   }

@@ -25,7 +25,7 @@ TEST(Misleading, SizesWithoutAUnitAreBytes) {
 }
 
 TEST(Misleading, CharactersThatNobodySeesAreNamed) {
-  const std::string delete_it = " can't be seen here: delete it, and type a space if one belongs there";
+  const std::string delete_it = " is an invisible character: delete it, and type a space if one belongs there";
   expect_problems({
       {"workers: {count: \xC2\xA0\x32}", {"5:20: error: a no-break space (U+00A0)" + delete_it}},
       {"workers\xE2\x80\x8B: {count: 2}", {"5:10: error: a zero-width space (U+200B)" + delete_it}},
@@ -100,11 +100,11 @@ TEST(Misleading, ReleasesThatNobodyMadeAreDoubted) {
   for (const std::string version : {"v1.14.80", "v1.13.99", "v1.12.50", "v1.13.112", "v1.14.19"}) {
     const Lines told = warnings("talos", version);
     ASSERT_EQ(told.size(), 1U) << version;
-    EXPECT_TRUE(
-        told[0].starts_with("5:20: warning: Talos " + version + " may not exist: the newest that tbx knows is v1."));
+    EXPECT_TRUE(told[0].starts_with("5:20: warning: Talos " + version +
+                                    " is newer than the newest release that tbx knows, v1."));
   }
-  EXPECT_EQ(warnings("kubernetes", "v1.36.80"),
-            Lines{"5:25: warning: Kubernetes v1.36.80 may not exist: the newest that tbx knows is v1.36.8"});
+  EXPECT_EQ(warnings("kubernetes", "v1.36.80"), Lines{"5:25: warning: Kubernetes v1.36.80 is newer than the newest "
+                                                      "release that tbx knows, v1.36.8: check that it exists"});
   EXPECT_EQ(warnings("talos", "v1.14.9"), Lines{}) << "it may be out since";
   EXPECT_EQ(warnings("kubernetes", "v1.36.9"), Lines{});
 }
@@ -207,8 +207,10 @@ TEST(Misleading, HostNamesOfRoutes) {
   };
   EXPECT_EQ(route("*.lab.local"), wrong("*.lab.local", "wildcards are not supported: list each name"));
   EXPECT_EQ(route("http://a.lab.local/x"), wrong("http://a.lab.local/x", "write only the name: a.lab.local"));
-  EXPECT_EQ(route("a.lab.local/x"), wrong("a.lab.local/x", "a route always covers all paths: write a.lab.local"));
-  EXPECT_EQ(route("a.lab.local:80"), wrong("a.lab.local:80", "a route always uses port 80: write a.lab.local"));
+  EXPECT_EQ(route("a.lab.local/x"),
+            wrong("a.lab.local/x", "a route can't have a path, so write only the host name: a.lab.local"));
+  EXPECT_EQ(route("a.lab.local:80"),
+            wrong("a.lab.local:80", "a route always uses port 80, so write only the host name: a.lab.local"));
   EXPECT_EQ(route("my_app.lab.local"),
             wrong("my_app.lab.local", "use hyphens instead of underscores: my-app.lab.local"));
   EXPECT_EQ(route("My.Lab.Local"), wrong("My.Lab.Local", "write it in lower case: my.lab.local"));
@@ -224,8 +226,8 @@ TEST(Misleading, HostNamesOfRoutes) {
   }
   for (const std::string domain : {"dev", "app", "page", "new", "zip"}) {
     EXPECT_EQ(route("grafana.lab." + domain),
-              Lines{"6:12: warning: browsers open names below ." + domain +
-                    " only with https, but routes use http: choose another domain, like grafana.lab.local"});
+              Lines{"6:12: warning: browsers force https for names that end in ." + domain +
+                    ", but routes use http: choose another domain, like grafana.lab.local"});
   }
   EXPECT_EQ(route("dev.lab.local"), Lines{});
   EXPECT_EQ(route("172.28.1.1"), Lines{"6:12: warning: \"172.28.1.1\" is an IP address, which browsers do not look up "

@@ -58,7 +58,8 @@ TEST(Duration, ReadsHoursMinutesAndSecondsInThatOrder) {
   EXPECT_EQ(shown(parse_duration_seconds("10")), "\"10\" is not a duration: write it like 90s, 10m or 1h30m");
   EXPECT_EQ(shown(parse_duration_seconds("5s1m")), "\"5s1m\" is not a duration: write it like 90s, 10m or 1h30m");
   EXPECT_EQ(shown(parse_duration_seconds("0m")), "\"0m\" is zero: write it like 90s, 10m or 1h30m");
-  EXPECT_EQ(shown(parse_duration_seconds("25h")), "\"25h\" is more than a day: write it like 90s, 10m or 1h30m");
+  EXPECT_EQ(shown(parse_duration_seconds("25h")),
+            "\"25h\" is longer than the maximum of 24h: write it like 90s, 10m or 1h30m");
 }
 
 TEST(Ip, ReadsAddressesStrictly) {

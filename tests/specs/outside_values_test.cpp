@@ -139,8 +139,8 @@ TEST(OutsideValues, ThatCannotBeHadAreErrorsAtTheirPlaces) {
            {"values: {a: !file empty.txt}", "5:91: error: \"empty.txt\" is empty"},
            {"values: {a: !file latin.txt}", "5:91: error: \"latin.txt\" is not UTF-8 text"},
            {"values: {a: 'ENC[AES256_GCM,data:a]'}",
-            "5:91: error: this value is encrypted with SOPS, but can't be decrypted, because this file has no key "
-            "\"sops\". Keep the value in the file that SOPS wrote, and write the name of that file here"},
+            "5:91: error: this value is encrypted with SOPS, but can't be decrypted, because it was copied without the "
+            "\"sops:\" section of its file. Leave the value in the file that SOPS wrote, and refer to that file here"},
            {"valuesFile: locked.yaml",
             "locked.yaml:2:7: error: this file is encrypted with SOPS, and can't be decrypted: sops says: no key fits"},
            {"values: {a: !secret x}", "5:91: error: the tag \"!secret\" is not supported here: leave it out"},

@@ -77,10 +77,11 @@ TEST(Problems, OfVersions) {
       {"talos: {version: v1.17.0}", {"5:20: error: Talos v1.17.0 is not supported: tbx works with 1.11 to 1.14"}},
       {"talos: {version: v1.15.0}",
        {"5:20: warning: tbx does not know Talos 1.15 yet, and treats it like 1.14: update tbx, or set TBX_RELEASES to "
-        "the path of a newer list of releases"}},
+        "the path of a newer copy of specs/releases.yaml from the source code of tbx"}},
       {"kubernetes: {version: v1.29.0}", {}},
       {"kubernetes: {version: v1.28.0}",
-       {"5:25: error: tbx knows no Talos release that supports Kubernetes v1.28.0: set talos.version as well"}},
+       {"5:25: error: tbx knows no Talos release that supports Kubernetes v1.28.0: set talos.version to one that does, "
+        "or choose another Kubernetes version"}},
       {"talos: {schematic: abc}",
        {"5:22: error: \"abc\" is not a schematic ID: copy the 64 hexadecimal digits from factory.talos.dev"}},
   });
@@ -116,7 +117,8 @@ TEST(Problems, OfSizes) {
 
 TEST(Problems, OfPools) {
   expect_problems({
-      {"controlPlane: {count: 2}", {"5:25: warning: 2 control planes tolerate no more failures than 1: use 1 or 3"}},
+      {"controlPlane: {count: 2}",
+       {"5:25: warning: 2 control planes are no safer than 1, because etcd needs a majority: use 1 or 3"}},
       {"controlPlane: {count: 0}", {"5:25: error: a cluster needs at least one control plane"}},
       {"workers: {count: 1, nodes: [1]}", {"5:23: error: a pool can't have both count and nodes: remove one of them"}},
       {"workers: {nodes: [1, 1]}", {"5:24: error: node 1 is listed twice"}},
@@ -125,7 +127,8 @@ TEST(Problems, OfPools) {
       {"workers: [{name: a}, {name: a}]", {"5:31: error: there is a pool \"a\" already, in line 5"}},
       {"workers: [{name: cp}]", {"5:20: error: \"cp\" is the control plane's name: call this pool something else"}},
       {"workers: {name: web}",
-       {"5:13: error: a single pool is always called worker: to choose its name, make workers a list"}},
+       {"5:13: error: a single pool is always called worker. To name it, write workers as a list, like workers: "
+        "[{name: big, count: 2}]"}},
       {"protectNodes: [talos-cp-01]",
        {"5:18: error: \"talos-cp-01\" is not a node of this cluster, whose node names begin with \"lab-\". Did you "
         "mean \"lab-cp-01\"?"}},
@@ -144,10 +147,10 @@ TEST(Problems, OfAcceptedFields) {
       {traefik + "field: spec.replicas" + rest,
        {"6:36: error: \"spec.replicas\" does not say in which object it is: copy the whole field from tbx drift, such "
         "as \"Deployment traefik/traefik spec.replicas\""}},
-      {traefik + replicas + ", between: [5, 1], why: scaler}]", {"6:87: error: the lower number comes first: [1, 5]"}},
+      {traefik + replicas + ", between: [5, 1], why: scaler}]", {"6:87: error: write the lower number first: [1, 5]"}},
       {traefik + replicas + ", between: [1, 5GB], why: scaler}]",
-       {"6:91: error: \"5GB\" is not a number that Kubernetes knows, such as 3, 500m or 2Gi, and the key accept works "
-        "only for numbers"}},
+       {"6:91: error: \"5GB\" is not a Kubernetes quantity, such as 3, 500m or 2Gi, and \"accept\" works only for "
+        "numeric fields"}},
       {traefik + replicas + ", until: 2027-02-30" + rest,
        {"6:85: error: \"2027-02-30\" is not a date: write it like 2027-03-01"}},
       {traefik + replicas + ", between: [1, 5]}]", {"6:12: error: this entry lacks the key \"why\""}},
@@ -187,7 +190,8 @@ TEST(Problems, OfProtectedNamesNameTheNodeThatWasProbablyMeant) {
     EXPECT_NE(said.find(row.is_error ? "is not a node of this cluster" : "the file has no node \"" + row.name + "\""),
               std::string::npos)
         << said;
-    const std::string hint = row.meant.empty() ? "if the host still has one" : "Did you mean \"" + row.meant + "\"?";
+    const std::string hint =
+        row.meant.empty() ? "the host still has a VM with that name" : "Did you mean \"" + row.meant + "\"?";
     EXPECT_TRUE(said.ends_with(hint)) << row.name << ": " << said;
   }
   EXPECT_EQ(said_of_protected("lab-worker-02"), "");
@@ -227,8 +231,8 @@ TEST(Problems, OfNetworks) {
        {"5:28: error: serviceSubnet 10.77.0.0/20 overlaps 10.77.0.0/16, from which nodeSubnet is chosen: choose ranges "
         "that do not overlap"}},
       {"network: {nodeSubnet: 10.77.3.0/26}\nworkers: {count: 20}",
-       {"5:25: error: 10.77.3.0/26 has 64 addresses, but 21 nodes need 72, since workers start at the 51st address: "
-        "choose a larger subnet"}},
+       {"5:25: error: 10.77.3.0/26 has 64 addresses, but 21 nodes need 72, because the first 50 are reserved (workers "
+        "start at the 51st): choose a larger subnet"}},
       {"network: {nodeSubnet: none, ownSwitch: true}",
        {"5:42: error: ownSwitch: true needs nodes with fixed addresses, and nodeSubnet: none turns fixed addresses "
         "off. Remove one of the two lines"}},

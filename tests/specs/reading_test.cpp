@@ -33,10 +33,10 @@ TEST(Reading, NamesTheByteThatIsNoText) {
   EXPECT_EQ(problems_of(load_text(std::string("a\0", 2))),
             Lines{"0:0: error: the file is not UTF-8 text: byte 0x00 at offset 1 does not belong there (is it UTF-16 "
                   "without a byte order mark?); save it as UTF-8"});
-  EXPECT_EQ(
-      problems_of(load_text("\xFF\xFE"
-                            "a")),
-      Lines{"0:0: error: the file is not valid UTF-16 text: there is no character at offset 2; save it as UTF-8"});
+  EXPECT_EQ(problems_of(load_text("\xFF\xFE"
+                                  "a")),
+            Lines{"0:0: error: the file is not valid UTF-16 text: it has an invalid character at byte offset 2; save "
+                  "it as UTF-8"});
 }
 
 TEST(Reading, RefusesAFileThatIsTooLargeUnread) {

@@ -93,11 +93,11 @@ TEST(PodRanges, KeepNodesFromBeingMadeThatWouldGetNone) {
 TEST(Pods, ThatNoNodeTakesAreToldWithTheTaint) {
   const std::string way_out =
       ". Add a worker without a taint, set schedulable: true for the control plane, or add tolerations to the values";
-  const std::string tainted = "each node that takes workloads has a taint, such as ";
+  const std::string tainted = "each node that may run workloads has a taint, such as ";
   const std::string none = "there is no worker, and the control plane is not schedulable";
   const std::string addons = "\naddons: [cilium, metallb, traefik]";
-  const std::string two = "no node takes the pods of metallb, traefik: ";
-  const std::string three = "no node takes the pods of cilium, metallb, traefik: ";
+  const std::string two = "no node can run the pods of metallb, traefik: ";
+  const std::string three = "no node can run the pods of cilium, metallb, traefik: ";
   const std::vector<std::pair<std::string, Lines>> cases{
       {"workers: {taints: [\"a=b:NoSchedule\"]}" + addons,
        {"5:21: warning: " + two + tainted + "a=b:NoSchedule" + way_out}},
@@ -107,7 +107,7 @@ TEST(Pods, ThatNoNodeTakesAreToldWithTheTaint) {
       {"controlPlane: {taints: [a:NoSchedule]}" + addons,
        {"5:26: warning: " + two + tainted + "a:NoSchedule" + way_out}},
       {"workers: {taints: [a:NoSchedule]}\naddons: [{name: metrics-server, values: {replicas: 1}}]",
-       {"5:21: warning: no node takes the pods of metrics-server: " + tainted + "a:NoSchedule" + way_out}},
+       {"5:21: warning: no node can run the pods of metrics-server: " + tainted + "a:NoSchedule" + way_out}},
       // Where there is a place, or nobody knows.
       {"workers: {taints: [a:PreferNoSchedule]}" + addons, {}},
       {"workers:\n  - {name: x, taints: [a:NoSchedule]}\n  - {name: y}" + addons, {}},

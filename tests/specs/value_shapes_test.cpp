@@ -22,7 +22,7 @@ Lines messages(Lines problems) {
 }
 
 Lines one_key(const std::string& key, const std::string& form) {
-  return {fmt::format("warning: Helm reads \"{}\" as one key, which the chart does not use: write {}", key, form)};
+  return {fmt::format("warning: Helm does not split \"{}\" at the dots, so the chart ignores it: write {}", key, form)};
 }
 
 constexpr const char* other = "name: app, chart: app, repo: https://example.org, version: 1.0.0";
@@ -92,8 +92,8 @@ TEST(ValueShapes, KubernetesObjectsAreNoValues) {
 
 TEST(ValueShapes, ValuesOfAKnownChartStandAtTheTop) {
   const auto own_name = [](const std::string& name) {
-    return Lines{
-        fmt::format("warning: the chart ignores values below its own name, \"{}\": move them one level up", name)};
+    return Lines{fmt::format(
+        "warning: the chart ignores values nested under the key \"{}\", its own name: move them one level up", name)};
   };
   EXPECT_EQ(messages(said_of("name: metallb", "metallb: {speaker: {}}")), own_name("metallb"));
   EXPECT_EQ(messages(said_of("name: monitoring", "kube-prometheus-stack: {grafana: {replicas: 2}}")),

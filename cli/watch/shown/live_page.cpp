@@ -14,7 +14,7 @@ namespace tbx {
 namespace {
 
 std::string page_before_any_look() {
-  constexpr std::string_view sentence = "tbx is looking at the cluster for the first time.";
+  constexpr std::string_view sentence = "tbx is checking the cluster for the first time.";
   return framed_page({.title = std::string(sentence),
                       .kind = "busy",
                       .header = "",

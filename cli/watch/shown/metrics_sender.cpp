@@ -33,11 +33,9 @@ Result<ServicePath> receiver_of_metrics(const ClusterSpec& spec) {
   }
   const nlohmann::json values = nlohmann::json::parse(addon->values);
   if (value_at(values, std::string(switch_of_receiver)) != true) {
-    return failure(
-        ErrorKind::rejected,
-        fmt::format("the cluster's Prometheus takes no metrics from outside: set {} to true in the values of "
-                    "the addon {}, and apply the file",
-                    switch_of_receiver, addon->name));
+    return failure(ErrorKind::rejected, fmt::format("the cluster's Prometheus does not accept remote writes: set {} to "
+                                                    "true in the values of the addon {}, and apply the file",
+                                                    switch_of_receiver, addon->name));
   }
   return ServicePath{.namespace_name = addon->namespace_name,
                      .service = fill_in_names(owner->dashboard->service, owner->entry->names, addon->name, values),

@@ -89,7 +89,9 @@ std::string carried_to_json(const std::vector<CarriedNumber>& numbers, const std
 Result<std::string> with_carried_numbers(std::string_view manifest, std::string_view carried) {
   const json wanted = json::parse(carried, nullptr, false);
   if (!wanted.is_object() || !wanted.contains("numbers") || !wanted.contains("namespace")) {
-    return failure(ErrorKind::malformed_answer, "the numbers to carry over can't be read");
+    return failure(ErrorKind::malformed_answer,
+                   "the upgrade has to keep the fields that the file lists under \"accept:\", but tbx can't read them "
+                   "from the cluster");
   }
   std::vector<std::string> kinds;
   for (const auto& [field, live] : wanted["numbers"].items()) kinds.push_back(field.substr(0, field.find(' ')));

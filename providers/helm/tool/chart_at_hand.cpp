@@ -43,14 +43,14 @@ Status must_be_the_one_of(const ReleaseRecord& existing, const fs::path& archive
   }
   return failure(
       ErrorKind::rejected,
-      fmt::format("{} has replaced {} without a new version: release {} was installed from another file (the digest is "
-                  "now {}, and was {}). "
-                  "tbx has changed nothing. If the chart's publisher confirms the new file, accept it with this "
-                  "command: kubectl --kubeconfig {} -n {} label secret sh.helm.release.v1.{}.v{} {}-",
-                  addon.repo.empty() ? addon.chart : addon.repo, name, existing.name,
-                  label.substr(std::string_view(pulled).size()), before->second.substr(std::string_view(pulled).size()),
-                  text_from_path(credential_paths(credentials).kubeconfig), existing.namespace_name, existing.name,
-                  existing.revision, chart_label));
+      fmt::format(
+          "{} now serves a different {} under the same version than when release {} was installed (the digest is now "
+          "{}, and was {}). tbx has changed nothing. If the chart's publisher confirms the new file, accept it with "
+          "this command: kubectl --kubeconfig {} -n {} label secret sh.helm.release.v1.{}.v{} {}-",
+          addon.repo.empty() ? addon.chart : addon.repo, name, existing.name,
+          label.substr(std::string_view(pulled).size()), before->second.substr(std::string_view(pulled).size()),
+          text_from_path(credential_paths(credentials).kubeconfig), existing.namespace_name, existing.name,
+          existing.revision, chart_label));
 }
 
 /// Each chart has a folder of its own, since charts of different repositories may have the same name. Empty: none is

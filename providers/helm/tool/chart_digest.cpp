@@ -81,7 +81,8 @@ Result<std::string> digest_with(const fs::path& chart, LineEnds line_ends) {
     content += fmt::format("{}:{}", name.size(), name);
     const std::size_t before = content.size();
     if (!append_content(is_folder ? chart / file : chart, content)) {
-      return unreadable(is_folder ? chart / file : chart, "the file is missing, or too large for a chart");
+      return unreadable(is_folder ? chart / file : chart,
+                        "the file is missing or unreadable, or it makes the chart too large for tbx");
     }
     if (is_folder && line_ends == LineEnds::do_not_count && is_text(std::string_view(content).substr(before))) {
       content.replace(before, std::string::npos, with_plain_line_ends(content.substr(before)));

@@ -28,12 +28,13 @@ struct Meaning {
 };
 
 constexpr std::string_view another_helm =
-    "another helm command is working on this release, or was killed while it did; tbx unlocks the release once no "
-    "install can still be running";
+    "another helm command is working on this release, or was killed while it did; tbx waits until that command can no "
+    "longer be running, then unlocks the release";
 constexpr std::string_view look_at_chart = "check chart, repo and version of the addon";
 constexpr std::string_view look_at_network = "check chart and repo of the addon, and this computer's network";
 constexpr std::string_view somebody_elses =
-    "this release did not make that object: delete the object, or remove the addon from the file";
+    "the object already exists and does not belong to this release: delete the object, or remove the addon from the "
+    "file";
 
 /// The first match counts. helm uses the same words for errors of a chart's source and of the API server.
 constexpr std::array meanings = {
@@ -43,7 +44,7 @@ constexpr std::array meanings = {
     Meaning{"release: already exists", HelmTrouble::locked, ErrorKind::busy, another_helm},
     Meaning{"cannot be imported into the current release", HelmTrouble::not_ours, ErrorKind::rejected, somebody_elses},
     Meaning{"the specifications of the schema", HelmTrouble::invalid_values, ErrorKind::rejected,
-            "correct the values of the addon"},
+            "fix the addon's Helm values in the cluster file"},
     Meaning{"chart requires kubeVersion", HelmTrouble::not_possible, ErrorKind::rejected},
     Meaning{"404 Not Found", HelmTrouble::chart_not_found, ErrorKind::rejected, look_at_chart},
     Meaning{"is not a valid chart repository or cannot be reached", HelmTrouble::chart_unreachable,
@@ -59,8 +60,8 @@ constexpr std::array meanings = {
     Meaning{"missing in charts/ directory", HelmTrouble::chart_not_found, ErrorKind::rejected,
             "run `helm dependency build` in the chart's folder"},
     Meaning{"no matches for kind", HelmTrouble::chart_fails, ErrorKind::rejected,
-            "the custom resource definition of that kind is missing: apply it, or first install the chart that "
-            "contains it"},
+            "the custom resource definition for this kind of object is missing: apply it, or first install the chart "
+            "that contains it"},
     Meaning{"failed to delete release", HelmTrouble::not_possible, ErrorKind::rejected,
             "a custom resource definition of the chart may be missing: apply the output of `helm show crds CHART` with "
             "kubectl, then run tbx apply again"},
@@ -71,9 +72,12 @@ constexpr std::array meanings = {
     Meaning{"Too long: must have at most", HelmTrouble::not_possible, ErrorKind::rejected,
             "Helm's record of the release is too large: make the values smaller"},
     Meaning{"has no deployed releases", HelmTrouble::not_possible, ErrorKind::rejected},
-    Meaning{"execution error at", HelmTrouble::chart_fails, ErrorKind::rejected, "correct the values of the addon"},
-    Meaning{"template: ", HelmTrouble::chart_fails, ErrorKind::rejected, "correct the values of the addon"},
-    Meaning{"YAML parse error", HelmTrouble::chart_fails, ErrorKind::rejected, "correct the values of the addon"},
+    Meaning{"execution error at", HelmTrouble::chart_fails, ErrorKind::rejected,
+            "fix the addon's Helm values in the cluster file"},
+    Meaning{"template: ", HelmTrouble::chart_fails, ErrorKind::rejected,
+            "fix the addon's Helm values in the cluster file"},
+    Meaning{"YAML parse error", HelmTrouble::chart_fails, ErrorKind::rejected,
+            "fix the addon's Helm values in the cluster file"},
     Meaning{"timed out waiting for the condition", HelmTrouble::not_finished, ErrorKind::outcome_unknown},
     Meaning{"context deadline exceeded", HelmTrouble::not_finished, ErrorKind::outcome_unknown},
     Meaning{"context canceled", HelmTrouble::not_finished, ErrorKind::outcome_unknown},

@@ -100,7 +100,7 @@ Result<std::vector<json>> parse_documents(const std::vector<std::string_view>& d
       json value = document.root == nullptr ? json() : conversion.value_of(*document.root);
       if (!conversion.is_complete()) {
         return failure(ErrorKind::malformed_answer,
-                       "its manifest has an object of more than a million values, more than tbx reads");
+                       "an object in its manifest has more than a million fields, which is too large for tbx");
       }
       take_apart(std::move(value), objects);
     }

@@ -63,7 +63,8 @@ void Checkers::check_foreign(const Step& step) {
   std::string line = foreign_lines(step.before) == foreign_lines(step.after) ? "" : "a line of the hosts file";
   for (const std::string& what : {machine, disk, line}) {
     if (!what.empty()) {
-      report(step.after, "not-ours", fmt::format("{} touched {}, which is not ours", id_of(*step.op), what));
+      report(step.after, "not-ours",
+             fmt::format("{} changed {}, which does not belong to this cluster", id_of(*step.op), what));
     }
   }
 }
@@ -85,7 +86,8 @@ void Checkers::check_installed_by_others(const Step& step) {
     if (!route.ours && (now == after->routes.end() || now->second != route)) what = "the route " + name;
   }
   if (!what.empty()) {
-    report(step.after, "not-ours", fmt::format("{} touched {}, which is not ours", id_of(*step.op), what));
+    report(step.after, "not-ours",
+           fmt::format("{} changed {}, which does not belong to this cluster", id_of(*step.op), what));
   }
 }
 

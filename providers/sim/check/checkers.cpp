@@ -118,7 +118,7 @@ void Checkers::check_quorum(const Step& step) {
   bool is_single = cluster != nullptr && cluster->members.size() <= 1;
   // With one member a pause is all that happens, as long as its data stays.
   if (ours && !lost_by_disturbance_ && !(is_single && disks_with_data(step.after, spec_.name) > 0)) {
-    report(step.after, "quorum", fmt::format("etcd lost its quorum by {}", id_of(*step.op)));
+    report(step.after, "quorum", fmt::format("{} made etcd lose its quorum", id_of(*step.op)));
   }
 }
 
@@ -165,7 +165,7 @@ void Checkers::check_leadership(const Step& step) {
   bool led =
       leading_node(step.before, spec_.name) == node && (started == leader_at_start_.end() || started->second == node);
   if (led && alive.size() > 1 && !led_over_.contains(node)) {
-    report(step.after, "leadership", fmt::format("{} took the leader of etcd away", id_of(*step.op)));
+    report(step.after, "leadership", fmt::format("{} stopped or removed the leader of etcd", id_of(*step.op)));
   }
   led_over_.erase(node);
 }
@@ -176,7 +176,7 @@ void Checkers::check_bootstraps(const Step& step) {
   int was = before == nullptr ? 0 : before->facts.bootstraps;
   int is = after == nullptr ? 0 : after->facts.bootstraps;
   if (is > was && was > 0) {
-    report(step.after, "bootstrap-once", fmt::format("etcd was bootstrapped {} times", is));
+    report(step.after, "bootstrap-once", fmt::format("etcd was bootstrapped {} times instead of once", is));
   }
 }
 
@@ -206,12 +206,10 @@ void Checkers::check_sleep(const Step& step) {
     return each.second.mark.cluster == spec_.name && each.second.mark.is_asleep;
   });
   if (is_asleep && std::holds_alternative<StartMachine>(*step.op)) {
-    report(step.after, "asleep",
-           fmt::format("{} while the notes of the VMs say that the cluster is stopped", id_of(*step.op)));
+    report(step.after, "asleep", fmt::format("{} ran although the cluster is marked as stopped", id_of(*step.op)));
   }
   if (!is_asleep && purpose_ == Purpose::sleep && std::holds_alternative<StopMachine>(*step.op)) {
-    report(step.after, "asleep",
-           fmt::format("{} before the notes of the VMs say that the cluster is stopped", id_of(*step.op)));
+    report(step.after, "asleep", fmt::format("{} ran before the cluster was marked as stopped", id_of(*step.op)));
   }
 }
 
@@ -221,7 +219,7 @@ void Checkers::check_data(const Step& step) {
     return;
   }
   if (disks_with_data(step.before, spec_.name) > 0 && disks_with_data(step.after, spec_.name) == 0) {
-    report(step.after, "still-wanted", fmt::format("{} deleted the last data of etcd", id_of(*step.op)));
+    report(step.after, "still-wanted", fmt::format("{} deleted the only copy of etcd's data", id_of(*step.op)));
   }
   const std::string& node = target_of(*step.op);
   bool deletes = std::holds_alternative<DeleteMachine>(*step.op) || std::holds_alternative<DeleteDisk>(*step.op);
@@ -239,7 +237,7 @@ void Checkers::check_switches(const Step& step) {
   }
   const bool ends_it = std::holds_alternative<ConnectNodes>(*step.op) || purpose_ != Purpose::converge;
   if (sides.size() > 1 && !ends_it && step.before != step.after) {
-    report(step.after, "apart", fmt::format("{} while the nodes are on different switches", id_of(*step.op)));
+    report(step.after, "apart", fmt::format("{} ran while the nodes were on different switches", id_of(*step.op)));
   }
 }
 
@@ -256,7 +254,7 @@ void Checkers::before_start(const World& world, const Op& op, const std::vector<
   }
   for (const Op* other : running) {
     if (disrupts(*other) && target_of(*other) != target_of(op) && alive.contains(target_of(*other))) {
-      report(world, "one-disruption", fmt::format("{} starts while {} runs", id_of(op), id_of(*other)));
+      report(world, "one-disruption", fmt::format("{} started while {} was still running", id_of(op), id_of(*other)));
     }
   }
 }
@@ -264,15 +262,15 @@ void Checkers::before_start(const World& world, const Op& op, const std::vector<
 void Checkers::at_end(const World& world) {
   for (const std::string& node : deleted_) {
     if (node_machine(world, spec_.name, node) == nullptr) {
-      report(world, "still-wanted", fmt::format("{} was deleted, and the file names it", node));
+      report(world, "still-wanted", fmt::format("{} was deleted, although it is still in the file", node));
     }
   }
 }
 
 void Checkers::check_second_plan(const World& world, const Plan& plan) {
   if (!plan.converged()) {
-    std::string first = plan.actions.empty() ? "what is refused or unknown" : id_of(plan.actions.front().op);
-    report(world, "second-plan", fmt::format("apply said that nothing is left to do, and a second plan has {}", first));
+    std::string first = plan.actions.empty() ? "refused or unchecked steps" : id_of(plan.actions.front().op);
+    report(world, "second-plan", fmt::format("apply said that nothing is left to do, but a second plan has {}", first));
   }
 }
 

@@ -40,7 +40,7 @@ std::string how_it_ended(const ConvergeResult& result) {
                          result.refused.front().reason);
     case ExitCode::unobservable:
       return result.plan.unknown.empty()
-                 ? "something needed could not be checked"
+                 ? "Hyper-V, Talos or Kubernetes could not be checked"
                  : fmt::format("{} could not be checked: {}", display_name(result.plan.unknown.front().system),
                                result.plan.unknown.front().reason);
     case ExitCode::not_converged:

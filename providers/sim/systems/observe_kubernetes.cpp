@@ -38,11 +38,12 @@ bool can_ask(const World& world, const ClusterSpec& spec, const Observed& found,
   } else if (cluster == nullptr || cluster->facts.incarnation == 0) {
     reason = found.etcd.reason.empty() ? "there is no Kubernetes API yet" : found.etcd.reason;
   } else if (found.credentials.cluster_id != cluster->facts.id) {
-    reason = found.credentials.cluster_id.empty() ? fmt::format("its credentials are not in _out/{}", spec.name)
-                                                  : fmt::format(
-                                                        "the credentials in _out/{} belong to another cluster: put "
-                                                        "this cluster's secrets.yaml there, then apply again",
-                                                        spec.name);
+    reason = found.credentials.cluster_id.empty()
+                 ? fmt::format("the cluster's credentials are missing in _out/{}", spec.name)
+                 : fmt::format(
+                       "the credentials in _out/{} belong to another cluster: put "
+                       "this cluster's secrets.yaml there, then apply again",
+                       spec.name);
   } else if (!api_answers(world, spec.name)) {
     reason = fmt::format("the Kubernetes API does not answer: {}", why_no_api(world, spec.name));
   } else {

@@ -106,7 +106,7 @@ TalosNode running_node(const World& world, const SimMachine& machine, const Cred
     talos = {};
     talos.reason = fmt::format(
         "{} answers, but its certificate was not made with the secrets in _out/{}: it belongs to another cluster, or "
-        "the secrets were replaced",
+        "the secrets were replaced. Restore the secrets.yaml that the cluster was made with",
         machine.name, machine.mark.cluster);
     return talos;
   }

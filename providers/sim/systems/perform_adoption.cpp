@@ -118,7 +118,8 @@ Status effect(LiveWorld& live, const AdoptMachine& op, const Setting&) {
   if (found.empty()) return no_machine(op.target);
   const SimMachine& machine = live.world.machines.at(found);
   if (!machine.mark.cluster.empty() && machine.mark.cluster_id != op.mark->cluster_id) {
-    return failure(ErrorKind::refused, fmt::format("the VM {} belongs to somebody else", machine.name));
+    return failure(ErrorKind::refused,
+                   fmt::format("the VM {} belongs to another cluster that tbx manages", machine.name));
   }
   if (!machine.mark.cluster.empty()) return {};
   const std::string key = file_machine_under(live, found, op.target);

@@ -50,8 +50,10 @@ Status remove_member(LiveWorld& live, const std::string& cluster, const std::str
     return no_quorum(live.world, cluster);
   }
   if (!stays_healthy_without(live.world, cluster, member_id)) {
-    return failure(ErrorKind::busy, fmt::format("etcd refuses to remove member {} now", member_id),
-                   "rpc error: code = Unavailable desc = etcdserver: unhealthy cluster");
+    return failure(
+        ErrorKind::busy,
+        fmt::format("etcd refuses to remove member {} now, because too few healthy members would be left", member_id),
+        "rpc error: code = Unavailable desc = etcdserver: unhealthy cluster");
   }
   touch(live, EntityKind::member, member_id, cluster);
   members.erase(member_id);

@@ -95,8 +95,10 @@ Result<HelmCall> begin(const World& world, const std::string& name, const std::s
   HelmCall call{*addon, place == releases.end() ? nullptr : &place->second};
   if (!version.empty()) call.addon.version = version;
   if (call.existing != nullptr && call.existing->status.starts_with("pending-")) {
-    return failure(ErrorKind::rejected, fmt::format("release {} is locked: it is {}", name, call.existing->status),
-                   "Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress");
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("release {} is locked by an unfinished Helm operation (status {})", name, call.existing->status),
+        "Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress");
   }
   return call;
 }

@@ -114,7 +114,7 @@ Status effect(LiveWorld& live, const CreateDisk& op, const Setting& setting) {
     if (same_thing(existing->second.mark, *op.mark)) {
       return {};
     }
-    return failure(ErrorKind::rejected, fmt::format("the disk {} exists already", path),
+    return failure(ErrorKind::rejected, fmt::format("the disk {} exists already: move it away", path),
                    "Failed to create the virtual hard disk. The file exists. (0x80070050)");
   }
   SimDisk disk;
@@ -138,7 +138,8 @@ Status effect(LiveWorld& live, const ChangeToIso& op, const Setting& setting) {
   }
   const std::string disk = live.world.machines.at(key).disk;
   if (!live.world.disks.contains(disk) || live.world.disks.at(disk).was_booted) {
-    return failure(ErrorKind::refused, fmt::format("the disk of {} has data", op.target), "identity");
+    return failure(ErrorKind::refused,
+                   fmt::format("the disk of {} is not empty, so tbx does not replace it", op.target), "identity");
   }
   power_off(live, key);
   change_machine(live, key).image = op.image;
@@ -170,8 +171,12 @@ Status effect(LiveWorld& live, const CreateMachine& op, const Setting& setting) 
   }
   std::string disk = our_disk(live.world, *op.mark);
   if (disk.empty() || !live.world.disks.at(disk).attached_to.empty()) {
-    return failure(ErrorKind::rejected, fmt::format("there is no free disk for {}", op.target),
-                   "The system cannot find the file specified. (0x80070002)");
+    return failure(
+        ErrorKind::rejected,
+        fmt::format(
+            "the virtual disk of {} is missing, or attached to another VM: tbx plan shows which, and what to do",
+            op.target),
+        "The system cannot find the file specified. (0x80070002)");
   }
   SimMachine machine = made_from(op, completed(*op.mark, setting));
   machine.id = draw_guid(live);

@@ -68,9 +68,11 @@ Status effect(LiveWorld& live, const UpgradeKubernetes& op, const Setting& setti
   auto from = parse_version(live.world.clusters.at(cluster).facts.kubernetes_version);
   auto to = parse_version(op.version);
   if (!from || !to || to->minor < from->minor || to->minor > from->minor + 1) {
-    return failure(ErrorKind::rejected, fmt::format("Kubernetes can't be upgraded to {} in one step", op.version),
-                   fmt::format("unsupported upgrade path {} -> {}",
-                               live.world.clusters.at(cluster).facts.kubernetes_version, op.version));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("Kubernetes can't be upgraded directly to {}: upgrade one minor release at a time", op.version),
+        fmt::format("unsupported upgrade path {} -> {}", live.world.clusters.at(cluster).facts.kubernetes_version,
+                    op.version));
   }
   for (const auto& [name, node] : live.world.clusters.at(cluster).nodes) {
     const SimDisk* disk = node_disk(live.world, cluster, name);
@@ -137,8 +139,11 @@ Status effect(LiveWorld& live, const DeleteNode& op, const Setting& setting) {
     return {};
   }
   if (!op.system_uuid.empty() && place->second.system_uuid != op.system_uuid) {
-    return failure(ErrorKind::rejected,
-                   fmt::format("the Node {} now belongs to another VM than the one that tbx deletes", op.target));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format(
+            "the Node {} now belongs to a different VM, not to the one that tbx is deleting, so tbx keeps the Node",
+            op.target));
   }
   touch(live, EntityKind::node, op.target, cluster);
   nodes.erase(place);
@@ -163,7 +168,8 @@ Status effect(LiveWorld& live, const ApplyAddressPool& op, const Setting& settin
     range = choose_address_pool(whole, cluster);
   }
   if (range.empty()) {
-    return failure(ErrorKind::rejected, fmt::format("no free addresses are left in {}", live.world.host.subnet));
+    return failure(ErrorKind::rejected,
+                   fmt::format("no free addresses are left in {} for MetalLB's address pool", live.world.host.subnet));
   }
   ClusterFacts& facts = facts_of(live, cluster);
   facts.address_pool = range;
@@ -180,10 +186,11 @@ Status effect(LiveWorld& live, const ApplyRoute& op, const Setting& setting) {
   SimCluster& found = live.world.clusters.at(cluster);
   bool has_ingress = std::ranges::any_of(found.releases, [](const auto& each) { return each.second.is_ingress; });
   if (!has_ingress) {
-    return failure(ErrorKind::rejected,
-                   fmt::format("Kubernetes does not accept the route {}: there is no ingress", op.target),
-                   "error: resource mapping not found: no matches for kind \"IngressRoute\" in version "
-                   "\"traefik.io/v1alpha1\"");
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("Kubernetes does not accept the route {}: no ingress controller is installed", op.target),
+        "error: resource mapping not found: no matches for kind \"IngressRoute\" in version "
+        "\"traefik.io/v1alpha1\"");
   }
   touch(live, EntityKind::route, op.target, cluster);
   found.routes[op.target] = {op.service_namespace, op.service, op.port, true};

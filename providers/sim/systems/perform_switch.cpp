@@ -47,7 +47,9 @@ Status effect(LiveWorld& live, const AddNetworkCard& op, const Setting& setting)
   }
   const Power power = live.world.machines.at(key).power;
   if (power != Power::running && power != Power::off) {
-    return failure(ErrorKind::rejected, fmt::format("{} takes no network card while its state is saved", op.target));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("{} can't get a network card while it is in the saved state: start the VM first", op.target));
   }
   SimMachine& machine = change_machine(live, key);
   if (!machine.mark.own_mac.empty()) {

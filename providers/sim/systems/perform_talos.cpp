@@ -60,7 +60,7 @@ void remember_role(LiveWorld& live, const std::string& node, const Setting& sett
 Status install(LiveWorld& live, const ApplyConfig& op, const std::string& key, const Setting& setting) {
   std::string disk = live.world.machines.at(key).disk;
   if (!live.world.disks.contains(disk)) {
-    return failure(ErrorKind::rejected, fmt::format("{} has no disk to install to", op.target));
+    return failure(ErrorKind::rejected, fmt::format("{} has no disk to install Talos on", op.target));
   }
   SimDisk& changed = change_disk(live, disk);
   changed.was_booted = true;
@@ -125,7 +125,7 @@ Status effect(LiveWorld& live, const WriteTalosconfig& op, const Setting& settin
     endpoints.push_back(address);
   }
   if (endpoints.empty()) {
-    return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has got an address yet", op.target));
+    return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has an address yet", op.target));
   }
   std::ranges::sort(endpoints);
   if (setting.credentials.observe().talosconfig == Presence::present &&
@@ -144,7 +144,9 @@ Status effect(LiveWorld& live, const ApplyConfig& op, const Setting& setting) {
     return tl::unexpected(key.error());
   }
   if (known_cluster_id(setting).empty()) {
-    return failure(ErrorKind::rejected, fmt::format("there are no secrets to make a config of {} from", op.target));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("the machine config of {} can't be generated, because the cluster has no secrets", op.target));
   }
   const SimMachine& machine = live.world.machines.at(*key);
   if (machine.guest.stage == GuestStage::maintenance) {
@@ -152,8 +154,10 @@ Status effect(LiveWorld& live, const ApplyConfig& op, const Setting& setting) {
   }
   const SimDisk* disk = disk_in(live.world, machine);
   if (disk == nullptr || disk->installed.cluster_id != known_cluster_id(setting)) {
-    return failure(ErrorKind::rejected, fmt::format("{} belongs to another cluster", op.target),
-                   "tls: failed to verify certificate: x509: certificate signed by unknown authority");
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("{} rejects this cluster's credentials: restore the cluster's original secrets.yaml", op.target),
+        "tls: failed to verify certificate: x509: certificate signed by unknown authority");
   }
   const std::vector<Change> changes =
       config_changes(role_of(live.world, op.target, setting), disk->installed.config, op.config);
@@ -161,8 +165,10 @@ Status effect(LiveWorld& live, const ApplyConfig& op, const Setting& setting) {
     return {};
   }
   if (const Change* newer = change_for_newer_talos(changes, disk->installed.version)) {
-    return failure(ErrorKind::rejected,
-                   fmt::format("Talos {} does not know the field {}", disk->installed.version, newer->field));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("Talos {} does not know the field {}: remove it from the patches, or upgrade Talos first",
+                    disk->installed.version, newer->field));
   }
   if (op.mode == ConfigMode::staged) {
     change_disk(live, machine.disk).installed.staged_config = op.config;
@@ -197,12 +203,15 @@ Status effect(LiveWorld& live, const UpgradeTalos& op, const Setting& setting) {
     return {};
   }
   if (!one_step_apart(installed.version, op.version)) {
-    return failure(ErrorKind::rejected, fmt::format("Talos on {} can't be upgraded in one step", op.target),
-                   fmt::format("host version {} is too old to upgrade to Talos {}", installed.version, op.version));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("Talos on {} can't be upgraded directly to this version: upgrade one minor release at a time",
+                    op.target),
+        fmt::format("host version {} is too old to upgrade to Talos {}", installed.version, op.version));
   }
   if (!takes_kubernetes(op.version, installed.kubernetes_version)) {
     return failure(ErrorKind::rejected,
-                   fmt::format("Talos {} does not run Kubernetes {}", op.version, installed.kubernetes_version));
+                   fmt::format("Talos {} does not support Kubernetes {}", op.version, installed.kubernetes_version));
   }
   if (hangs_at_stop(live.world, machine)) {
     const std::string message = fmt::format("{} went back to Talos {}", op.target, installed.version);
@@ -256,7 +265,7 @@ Status effect(LiveWorld& live, const WriteKubeconfig& op, const Setting& setting
                                                   is_on_own_switch ? virtual_address(mark.node_subnet) : address);
     }
   }
-  return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has got an address yet", op.target));
+  return failure(ErrorKind::unreachable, fmt::format("no control plane of {} has an address yet", op.target));
 }
 
 /// In the simulated world no image is ever missing.

@@ -149,7 +149,7 @@ Status make_script_cluster(LiveWorld& live, const ScriptMade& wish) {
   for (const std::string& name : wish.workers) names.emplace_back(name, false);
   for (const auto& [name, is_control_plane] : names) {
     if (!machines_named(live.world, name).empty()) {
-      return failure(ErrorKind::rejected, fmt::format("there is a VM {} already", name));
+      return failure(ErrorKind::rejected, fmt::format("a VM named {} already exists: choose another name", name));
     }
   }
   // The cluster has run before, and a time of 0 means never: a world begins with its first second.
@@ -186,8 +186,8 @@ Status save_script_cluster(const World& world, const FoundCluster& cluster, cons
       world.machines, [&](const auto& each) { return cluster_id_from(each.second.bios_guid) == cluster.id; });
   if (first == world.machines.end()) {
     return failure(ErrorKind::rejected,
-                   "the secrets of this simulated cluster are lost: its first VM is gone, or an earlier tbx made it. "
-                   "Make a new one: tbx world FILE script-made");
+                   "the secrets of this simulated cluster are lost: its first VM is gone, or an older version of tbx "
+                   "made it. To simulate a new cluster, run: tbx world FILE script-made");
   }
   std::vector<std::string> addresses;
   for (const FoundNode& node : cluster.nodes) {

@@ -78,7 +78,7 @@ Status write_secrets(const std::filesystem::path& folder, const std::string& tal
     });
   }
   if (!has_randomness()) {
-    return failure(ErrorKind::rejected, "this machine gives no random numbers");
+    return failure(ErrorKind::rejected, "the operating system could not provide random numbers");
   }
   std::string text(comment);
   text += fmt::format("cluster:\n    id: {}\n    secret: {}\n",
@@ -105,7 +105,7 @@ Status write_state_before_adoption(const std::filesystem::path& folder, const Fo
 Status write_talosconfig(const std::filesystem::path& folder, const std::string& cluster,
                          const std::vector<std::string>& endpoints) {
   if (!has_randomness()) {
-    return failure(ErrorKind::rejected, "this machine gives no random numbers");
+    return failure(ErrorKind::rejected, "the operating system could not provide random numbers");
   }
   std::string text = fmt::format("{}context: {}\ncontexts:\n    {}:\n        endpoints:", comment, cluster, cluster);
   text += endpoints.empty() ? " []\n" : "\n";
@@ -119,7 +119,7 @@ Status write_talosconfig(const std::filesystem::path& folder, const std::string&
 
 Status write_kubeconfig(const std::filesystem::path& folder, const std::string& cluster, const std::string& address) {
   if (!has_randomness()) {
-    return failure(ErrorKind::rejected, "this machine gives no random numbers");
+    return failure(ErrorKind::rejected, "the operating system could not provide random numbers");
   }
   // A cluster keeps its certificate authority for life.
   const auto secrets = read_secrets(folder);

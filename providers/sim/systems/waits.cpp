@@ -73,8 +73,9 @@ WaitState waiting(const World& world, const AwaitAddress& op, const Setting& set
                              world.host.disk_images_start == Presence::unknown;
   if (is_first_copy && is_silent(world, machine)) {
     return will_never_be(
-        fmt::format("{} still has no address after several minutes: it does not boot from the disk image {}", op.target,
-                    disk->mark.image));
+        fmt::format("{} still has no IP address after several minutes, so it probably can't boot from the disk image "
+                    "{}. tbx will use the ISO instead",
+                    op.target, disk->mark.image));
   }
   bool answers = machine.guest.stage == GuestStage::maintenance || machine.guest.stage == GuestStage::booting ||
                  machine.guest.stage == GuestStage::up;
@@ -112,7 +113,7 @@ WaitState waiting(const World& world, const AwaitEtcdMember& op, const Setting& 
     return not_yet(etcd_sentence(world, cluster));
   }
   if (found->members.at(member).learner) {
-    return not_yet(fmt::format("{}, {} is a learner", etcd_sentence(world, cluster), op.target));
+    return not_yet(fmt::format("{}; {} is still an etcd learner", etcd_sentence(world, cluster), op.target));
   }
   return member_lives(world, cluster, member) && has_quorum(world, cluster) ? done()
                                                                             : not_yet(etcd_sentence(world, cluster));
@@ -162,7 +163,10 @@ WaitState waiting(const World& world, const AwaitNodeLost& op, const Setting& se
   }
   auto node = found->nodes.find(op.target);
   bool is_ready = node != found->nodes.end() && node->second.ready_since > 0;
-  return is_ready ? not_yet("the Node is still Ready: its VM may be running somewhere else") : done();
+  return is_ready ? not_yet(
+                        "the Node is still Ready, although its VM is gone: if a copy of the VM runs on another host, "
+                        "turn it off")
+                  : done();
 }
 
 WaitState waiting(const World& world, const AwaitRelease& op, const Setting& setting) {

@@ -88,7 +88,8 @@ Result<std::string> hidden_name(const World& world, Words arguments) {
   }
   if (arguments.size() == 1) return system;
   if (system != enum_name(System::talos)) {
-    return failure(ErrorKind::rejected, fmt::format("{} does not answer for each node: hide talos NODE", system));
+    return failure(ErrorKind::rejected,
+                   fmt::format("{} can't be hidden on a single node. Only Talos can: hide talos NODE", system));
   }
   return machine_of(world, arguments[1]).map([&](const std::string&) { return hidden_talos(arguments[1]); });
 }
@@ -191,7 +192,7 @@ Result<std::string> clear_alarms(LiveWorld& live, Words) {
   for (const std::string& name : names) {
     facts_of(live, name).alarms.clear();
   }
-  return "no etcd has an alarm";
+  return "all etcd alarms are cleared";
 }
 
 Result<std::string> hide(LiveWorld& live, Words arguments) {

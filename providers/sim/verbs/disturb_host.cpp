@@ -187,14 +187,14 @@ Result<std::string> leave_disk(LiveWorld& live, Words arguments) {
   disk.path = disk_path(known_folder(live.world), folder_of(live.world, node), node);
   if (live.world.disks.contains(disk_key(node, disk.path))) {
     return failure(ErrorKind::rejected,
-                   fmt::format("{} already has a disk: to leave that one behind, use delete-machine {}", node, node));
+                   fmt::format("{} already has a disk: to get a disk without a VM, use delete-machine {}", node, node));
   }
   disk.was_booted = true;
   disk.mark = foreign ? Mark{} : old_mark(live, node);
   bool ours = !disk.mark.cluster.empty();
   add_disk(live, disk);
   return fmt::format("disk {} was created, {}", disk.path,
-                     ours ? "as if tbx had made it" : "as if tbx had not made it");
+                     ours ? "as if tbx had made it" : "as if another program had made it");
 }
 
 Result<std::string> make_foreign_machine(LiveWorld& live, Words arguments) {
@@ -249,7 +249,7 @@ Result<std::string> remake_machine(LiveWorld& live, Words arguments) {
   const SimMachine& made = add_machine(live, std::move(machine));
   std::string uuid = made.bios_guid;
   settle_machine(live, machine_key(made.name, made.id));
-  return fmt::format("VM {} is another VM now, with the UUID {}", arguments[0], uuid);
+  return fmt::format("VM {} was replaced by a new VM with the UUID {}", arguments[0], uuid);
 }
 
 Result<std::string> readdress(LiveWorld& live, Words arguments) {

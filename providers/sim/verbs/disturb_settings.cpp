@@ -38,7 +38,8 @@ Status read_memory(const std::string& value, Settings& settings) {
 
 Status read_switch(const std::string& name, const std::string& value, Settings& settings) {
   if (value != "on" && value != "off") {
-    return failure(ErrorKind::rejected, fmt::format("\"{}\" is neither on nor off: {}=on", value, name));
+    return failure(ErrorKind::rejected,
+                   fmt::format("\"{}\" is neither on nor off: write for example {}=on", value, name));
   }
   settings.unfit[*enum_value<MachineSetting>(name)] = value == "on";
   return {};
@@ -51,8 +52,9 @@ Result<Settings> parse_settings(std::span<const std::string> words, const std::v
     const std::string name = word.substr(0, word.find('='));
     const std::string value = word.find('=') == std::string::npos ? "" : word.substr(name.size() + 1);
     if (std::ranges::find(known, name) == known.end()) {
-      return failure(ErrorKind::rejected, fmt::format("\"{}\" can't be set, write for example cpus=4 memory=8Gi{}",
-                                                      name, did_you_mean(name, known)));
+      return failure(ErrorKind::rejected,
+                     fmt::format("\"{}\" is not a setting of a VM: write for example cpus=4 memory=8Gi{}", name,
+                                 did_you_mean(name, known)));
     }
     const Status read = name == "cpus"     ? read_cpus(value, settings)
                         : name == "memory" ? read_memory(value, settings)
@@ -111,7 +113,7 @@ Result<std::string> limit_host(LiveWorld& live, std::span<const std::string> arg
 
 Result<std::string> ignore_disk_images(LiveWorld& live, std::span<const std::string> /*arguments*/) {
   change_host(live).ignores_disk_images = true;
-  return "from now on no new VM boots from a copy of a disk image";
+  return "from now on, new VMs fail to boot from Talos' disk image";
 }
 
 Result<std::string> switch_time_servers(LiveWorld& live, std::span<const std::string> arguments) {
@@ -134,7 +136,7 @@ Result<std::string> switch_administrator(LiveWorld& live, std::span<const std::s
   }
   const bool is_on = arguments[0] == "on";
   change_host(live).lacks_administrator = !is_on;
-  return is_on ? "tbx runs as administrator" : "tbx runs without an administrator's rights";
+  return is_on ? "tbx runs as administrator" : "tbx now has no administrator rights on the simulated host";
 }
 
 Result<std::string> disconnect(LiveWorld& live, std::span<const std::string> arguments) {

@@ -76,9 +76,11 @@ Result<std::string> make_cluster_by_scripts(LiveWorld& live, std::span<const std
 Result<std::string> clean_up(LiveWorld& live, std::span<const std::string> arguments) {
   const int count = clean_up_remains(live, arguments[0]);
   if (count == 0) {
-    return failure(ErrorKind::rejected, fmt::format("scripts left nothing behind around {}", arguments[0]));
+    return failure(ErrorKind::rejected, fmt::format("there is nothing to clean up: the cluster {} has no dead etcd "
+                                                    "members, Nodes, disks or lines in the hosts file",
+                                                    arguments[0]));
   }
-  return fmt::format("removed {} that scripts left behind around {}", counted(static_cast<std::size_t>(count), "thing"),
+  return fmt::format("removed {} of the script-made cluster {}", counted(static_cast<std::size_t>(count), "leftover"),
                      arguments[0]);
 }
 

@@ -35,7 +35,7 @@ const std::vector<std::string> formats = {"text", "json"};
 constexpr std::size_t any_number = 1000;
 
 const std::array rows{
-    Row{{"show", "[--format json]", "show the whole world as text; as JSON only its machines and disks", "show"},
+    Row{{"show", "[--format json]", "show the simulated world; as JSON, only its VMs and disks", "show"},
         0,
         2,
         nullptr},
@@ -63,19 +63,17 @@ const std::array rows{
         1,
         make_foreign_machine},
     Row{{"script-made", "CLUSTER [control-planes=N] [workers=N] [--cilium] [--traefik|--node-port]",
-         "create a running cluster as PowerShell scripts made it before tbx, for tbx adopt; N is a number, or the "
-         "names "
-         "of the VMs",
+         "create a running cluster that tbx did not make, for tbx adopt; N is a count, or the VMs' names",
          "script-made talos-hypv workers=old-one,k8s-worker-2"},
         1,
         5,
         make_cluster_by_scripts},
-    Row{{"clean-up", "CLUSTER", "run the commands that tbx adopt shows for what scripts left behind",
-         "clean-up talos-hypv"},
+    Row{{"clean-up", "CLUSTER", "simulate the cleanup commands that tbx adopt prints", "clean-up talos-hypv"},
         1,
         1,
         clean_up},
-    Row{{"set", "NODE SETTING=VALUE …", "change a VM by hand; also secure-boot, dynamic-memory, checkpoints=on",
+    Row{{"set", "NODE SETTING=VALUE …",
+         "change a VM by hand; other settings: secure-boot=on, dynamic-memory=on, checkpoints=on",
          "set talos-hypv-worker-01 cpus=4 memory=8Gi secure-boot=on"},
         2,
         6,
@@ -84,7 +82,7 @@ const std::array rows{
         1,
         2,
         limit_host},
-    Row{{"ignore-disk-images", "", "let no new VM boot from a copy of Talos' disk image", "ignore-disk-images"},
+    Row{{"ignore-disk-images", "", "make new VMs fail to boot from Talos' disk image", "ignore-disk-images"},
         0,
         0,
         ignore_disk_images},
@@ -92,7 +90,7 @@ const std::array rows{
         1,
         1,
         switch_time_servers},
-    Row{{"administrator", "on|off", "whether tbx has an administrator's rights on the host", "administrator off"},
+    Row{{"administrator", "on|off", "give tbx administrator rights, or take them away", "administrator off"},
         1,
         1,
         switch_administrator},
@@ -126,31 +124,31 @@ const std::array rows{
         take_node},
     Row{{"uninstall", "RELEASE", "uninstall a Helm release", "uninstall traefik"}, 1, 1, uninstall},
     Row{{"edit-release", "RELEASE [PATH=VALUE]",
-         "change a value of a release by hand; without PATH=VALUE, one of its live objects",
+         "change a value of a Helm release by hand; without PATH=VALUE, change one of its live objects",
          "edit-release traefik deployment.replicas=3"},
         1,
         2,
         edit_release},
-    Row{{"autoscale", "RELEASE REPLICAS", "run another number of replicas, as an autoscaler does",
-         "autoscale traefik 4"},
+    Row{{"autoscale", "RELEASE REPLICAS", "set the replicas, as an autoscaler does", "autoscale traefik 4"},
         2,
         2,
         autoscale},
     Row{{"edit-hosts", "", "change the first line that tbx wrote into the hosts file", "edit-hosts"}, 0, 0, edit_hosts},
-    Row{{"raise-alarm", "NODE", "let etcd's member on a node run out of space", "raise-alarm talos-hypv-cp-01"},
+    Row{{"raise-alarm", "NODE", "make the etcd member on a node run out of space", "raise-alarm talos-hypv-cp-01"},
         1,
         1,
         raise_alarm},
-    Row{{"clear-alarms", "", "give all members of etcd space again", "clear-alarms"}, 0, 0, clear_alarms},
-    Row{{"hide", "SYSTEM [NODE]", "let a system stop answering, or Talos of only one node", "hide hyperv"}, 1, 2, hide},
-    Row{{"unhide", "SYSTEM [NODE]", "let what is hidden answer again", "unhide hyperv"}, 1, 2, unhide},
-    Row{{"fail-next", "OP", "let the next action of this kind fail", "fail-next create-machine"}, 1, 1, fail_next},
-    Row{{"at", "SECONDS VERB …", "run another verb after that many virtual seconds, even in the middle of an apply",
+    Row{{"clear-alarms", "", "free up space on all etcd members", "clear-alarms"}, 0, 0, clear_alarms},
+    Row{{"hide", "SYSTEM [NODE]", "make a system stop answering, or Talos on one node", "hide hyperv"}, 1, 2, hide},
+    Row{{"unhide", "SYSTEM [NODE]", "make a hidden system answer again", "unhide hyperv"}, 1, 2, unhide},
+    Row{{"fail-next", "OP", "make the next action of this kind fail", "fail-next create-machine"}, 1, 1, fail_next},
+    Row{{"at", "SECONDS VERB …",
+         "run another verb of tbx world after that many simulated seconds, even in the middle of an apply",
          "at 40 power-off talos-hypv-worker-01"},
         2,
         any_number,
         put_off},
-    Row{{"wait", "TIME", "let virtual time pass: 30s, 5m or 1h30m", "wait 5m"}, 1, 1, let_time_pass},
+    Row{{"wait", "TIME", "let simulated time pass: 30s, 5m or 1h30m", "wait 5m"}, 1, 1, let_time_pass},
 };
 
 std::vector<std::string> verb_names() {
@@ -166,7 +164,8 @@ std::string usage(const WorldVerb& verb) {
 /// The verb's row, if the number of its arguments is right.
 Result<const Row*> find_row(Words words) {
   if (words.empty()) {
-    return failure(ErrorKind::rejected, "a verb is missing: tbx world FILE show", world_verbs_help());
+    return failure(ErrorKind::rejected, "say what to do with the simulated world, such as: tbx world FILE show",
+                   world_verbs_help());
   }
   auto row = std::ranges::find(rows, words.front(), [](const Row& each) { return each.verb.name; });
   if (row == rows.end()) {
@@ -204,7 +203,7 @@ Result<std::string> put_off(LiveWorld& live, Words arguments) {
   auto place = std::ranges::upper_bound(scheduled, at, {}, &Scheduled::at_seconds);
   scheduled.insert(place, Scheduled{at, {later.begin(), later.end()}});
   wake_at(live, at);
-  return fmt::format("{} will happen in {:g} s of virtual time", later.front(), seconds);
+  return fmt::format("{} will happen in {:g} s of simulated time", later.front(), seconds);
 }
 
 /// Otherwise time passes only while tbx changes something.
@@ -212,7 +211,7 @@ Result<std::string> let_time_pass(LiveWorld& live, Words arguments) {
   const auto seconds = parse_duration_seconds(arguments[0]);
   if (!seconds) return failure(ErrorKind::rejected, seconds.error());
   advance(live, live.now() + *seconds, run_scheduled_verb);
-  return fmt::format("{} of virtual time have passed", duration_text(*seconds));
+  return fmt::format("{} of simulated time have passed", duration_text(*seconds));
 }
 
 }  // namespace
@@ -248,7 +247,9 @@ Result<std::string> show(const World& world, Words arguments) {
     return show_world(world);
   }
   if (arguments.size() != 2 || arguments[0] != "--format") {
-    return failure(ErrorKind::rejected, fmt::format("\"{}\" is not known: show --format json", arguments[0]));
+    return failure(
+        ErrorKind::rejected,
+        fmt::format("\"{}\" is not an option of show, which only takes --format text or --format json", arguments[0]));
   }
   if (arguments[1] == "json") {
     return world_document(world);

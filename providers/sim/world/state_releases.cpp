@@ -46,7 +46,7 @@ std::string why_no_pod(const World& world, const SimCluster& cluster, const SimR
   bool tolerates = release.is_network && workload.name.ends_with("-operator");
   bool any = std::ranges::any_of(cluster.nodes, [&](const auto& node) { return takes_pods(node.second, tolerates); });
   if (!any) {
-    return start + ": no node accepts its pod";
+    return start + ": its pod can't be scheduled on any node";
   }
   bool placed = cluster.nodes.contains(workload.node) && workload.ready_at > world.clock.now_seconds;
   return placed ? start : start + ": its pod waits for a node";
@@ -236,7 +236,7 @@ Probe probe_route(const World& world, const std::string& cluster, const std::str
 Probe probe_route(const World& world, const std::string& cluster_name, const HostsLine* line, const std::string& host,
                   bool by_ingress_itself) {
   if (line == nullptr) {
-    return {false, "the name is not known"};
+    return {false, "the host name is not in the hosts file"};
   }
   const SimCluster* cluster = cluster_named(world, cluster_name);
   if (cluster == nullptr || line->address != ingress_address(world, *cluster)) {

@@ -79,7 +79,7 @@ Status WorldFile::load() {
   }
   std::string_view rest = *text;
   if (rest.starts_with("\xFF\xFE") || rest.starts_with("\xFE\xFF")) {
-    return tl::unexpected(named({ErrorKind::malformed_answer, "is in UTF-16: save it as UTF-8, as tbx wrote it", ""}));
+    return tl::unexpected(named({ErrorKind::malformed_answer, "was saved as UTF-16: save it as UTF-8 again", ""}));
   }
   // Notepad writes a byte order mark, which is skipped.
   constexpr std::string_view mark = "\xEF\xBB\xBF";
@@ -88,7 +88,7 @@ Status WorldFile::load() {
   std::size_t end = rest.find('\n');
   if (end == std::string_view::npos) {
     if (parse_snapshot(rest)) {
-      return tl::unexpected(named({ErrorKind::malformed_answer, "lacks the end of its last line: add a newline", ""}));
+      return tl::unexpected(named({ErrorKind::malformed_answer, "does not end with a newline: add one", ""}));
     }
     bool was_being_made = rest.empty() || std::string_view("{\"tbxWorld\"").starts_with(rest.substr(0, 11));
     return was_being_made

@@ -159,7 +159,7 @@ Status apply_changes(std::string_view line, World& world) {
   json::error_code error;
   json::value document = json::parse(line, error);
   if (error || !document.is_object()) {
-    return failure(ErrorKind::malformed_answer, "is damaged: a line is no JSON object");
+    return failure(ErrorKind::malformed_answer, "is damaged: a line is not a JSON object");
   }
   std::string_view part;
   try {

@@ -126,7 +126,8 @@ class Search {
     node.address = answer.reach.host_address;
     node.talos = make_talos_node(resources);
     if (node.talos.uuid != lower_case(machine.bios_guid)) {
-      return failure(ErrorKind::rejected, fmt::format("another machine answers at its address {}", node.address));
+      return failure(ErrorKind::rejected,
+                     fmt::format("a different machine answers at this VM's address {}", node.address));
     }
     const ConfigBase base = base_of(*documents);
     node.role = base.role;

@@ -138,9 +138,10 @@ class Saving {
     Talosctl ours(tools_, *made);
     const auto opened = ask(ours, control_planes_.front(), {"get", "machinestatus", "-o", "json"});
     if (!opened) {
-      return failure(opened.error().kind == ErrorKind::cancelled ? ErrorKind::cancelled : ErrorKind::rejected,
-                     fmt::format("the cluster does not accept the secrets from the machine config of {}: {}",
-                                 cluster_.nodes.front().machine.name, opened.error().message));
+      return failure(
+          opened.error().kind == ErrorKind::cancelled ? ErrorKind::cancelled : ErrorKind::rejected,
+          fmt::format("the cluster rejects credentials made from the secrets in the machine config of {}: {}",
+                      cluster_.nodes.front().machine.name, opened.error().message));
     }
     return write_private_file(credential_paths(folder_).talosconfig, *text);
   }

@@ -97,8 +97,8 @@ std::string stops_half_way(const ClientVersion& client, const Plan& plan) {
     const auto* upgrade = std::get_if<UpgradeTalos>(&action.op);
     if (upgrade != nullptr && !must_reach(client, upgrade->version)) {
       return fmt::format(
-          "talosctl {} can't manage Talos {}, so apply will stop before it upgrades {}. Then install talosctl v1.{} "
-          "with `tbx tools --install`, and run apply again to continue.",
+          "talosctl {} can't manage Talos {}, so apply will stop before it upgrades {}. When it has stopped, install "
+          "talosctl v1.{} with `tbx tools --install`, and run apply again.",
           client.text, upgrade->version, upgrade->target, parse_version(upgrade->version)->minor);
     }
   }

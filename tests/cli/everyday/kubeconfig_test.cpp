@@ -68,7 +68,8 @@ TEST_F(KubeconfigCommand, SaysWhatToDoIfTheFileCanNotBeEdited) {
   const std::string other = "clusters:\n- name: lab\n  cluster: {server: https://other}\n";
   write(of_user_, other);
   const std::string said = run(" --merge", 1);
-  EXPECT_TRUE(contains(said, "the file already has another cluster named lab. To delete that one: kubectl config"));
+  EXPECT_TRUE(
+      contains(said, "your kubeconfig already has a different cluster named lab. To delete that one: kubectl config"));
   EXPECT_TRUE(contains(said, "Nothing was changed."));
   EXPECT_EQ(read(of_user_), other);
 }

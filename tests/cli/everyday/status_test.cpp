@@ -25,7 +25,7 @@ class StatusCommand : public CommandTest {
 
 TEST_F(StatusCommand, IsThreeLinesIfAllIsWell) {
   EXPECT_EQ(with_slashes(status()),
-            "lab runs as its file says: 3 nodes, 4 addons, 1 route (--details lists them)\n"
+            "lab runs and matches its file: 3 nodes, 4 addons, 1 route (--details lists them)\n"
             "1 control plane: 4Gi memory, 20Gi disk; 2 workers: 8Gi memory, 40Gi disk each\n"
             "kubeconfig: w.json.out/lab/kubeconfig. Next: tbx open cluster.yaml --sim w.json\n");
   const std::string details = status(" --details");
@@ -70,12 +70,12 @@ std::string first_text_of(const std::string& line) {
 }
 
 TEST_F(StatusCommand, IsRenewedInPlaceOnATerminalOnly) {
-  EXPECT_TRUE(contains(expect(1, "status --sim w.json --watch").err,
-                       "--watch renews its text in place, so it needs a terminal"));
+  EXPECT_TRUE(
+      contains(expect(1, "status --sim w.json --watch").err, "--watch refreshes the screen, so it needs a terminal"));
   EXPECT_TRUE(contains(expect(1, "status --watch --format json").err, "--watch and --format json can't be combined"));
 
   const std::string well = first_text_of("status --sim w.json --watch");
-  EXPECT_TRUE(contains(well, "lab runs as its file says: "));
+  EXPECT_TRUE(contains(well, "lab runs and matches its file: "));
   EXPECT_TRUE(contains(well, " UTC, next check in 5 s. Press Ctrl-C to stop."));
 
   expect(0, "world w.json power-off lab-worker-01");

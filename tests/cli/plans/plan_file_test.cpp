@@ -36,10 +36,9 @@ TEST_F(PlanFile, FarAwayNamesItAsSeenFromTheWorkingFolder) {
 }
 
 TEST_F(PlanFile, WithoutAWayThatMeansTheSameElsewhereIsNotWritten) {
-  EXPECT_EQ(
-      way("/elsewhere/p.json", "/somewhere/cluster.yaml"),
-      "/elsewhere/p.json can't be written, because a plan has to name the cluster's file by a relative path: save it "
-      "next to /somewhere/cluster.yaml");
+  EXPECT_EQ(way("/elsewhere/p.json", "/somewhere/cluster.yaml"),
+            "can't save the plan as /elsewhere/p.json: a plan needs a relative path to the cluster file. Save the plan "
+            "in the same folder as /somewhere/cluster.yaml");
 }
 
 TEST_F(PlanFile, FollowsALinkToTheFolderAndNotOneToTheFile) {

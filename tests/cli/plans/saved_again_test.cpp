@@ -46,7 +46,7 @@ TEST_F(SavedAgain, APlanIsAppliedInEveryEncoding) {
 TEST_F(SavedAgain, APlanWaitsForAHostThatDoesNotAnswer) {
   expect(0, "world w.json hide hyperv");
   const CommandResult result = expect(4, "apply plan.json --yes --sim w.json");
-  EXPECT_TRUE(contains(result.err, "error: Hyper-V could not be checked: hyperv is hidden"));
+  EXPECT_TRUE(contains(result.err, "error: Hyper-V could not be checked: hyperv was made unreachable"));
   EXPECT_TRUE(contains(result.err, "run: tbx apply plan.json --sim w.json\n"));
 }
 
@@ -57,7 +57,7 @@ TEST_F(SavedAgain, AWorldIsReadWithAMarkAndGoesOn) {
   expect(2, "drift cluster.yaml --sim marked.json");
   expect(0, "apply cluster.yaml --yes --sim marked.json");
   write("wide.json", saved(read("w.json"), "\xFF\xFE"));
-  EXPECT_TRUE(contains(expect(1, "plan cluster.yaml --sim wide.json").err, "is in UTF-16: save it as UTF-8"));
+  EXPECT_TRUE(contains(expect(1, "plan cluster.yaml --sim wide.json").err, "was saved as UTF-16: save it as UTF-8"));
 }
 
 TEST_F(SavedAgain, WhatCannotBeReadIsRefusedWithTheReason) {
@@ -75,7 +75,7 @@ TEST_F(SavedAgain, GivenForTheClustersFileTheyAreNamed) {
   const std::string plan =
       "this file is a saved plan, which only tbx plan and tbx apply can use: give this command the cluster file";
   const std::string look =
-      "this file is a snapshot of a cluster: give the cluster file first, and this one after --from";
+      "this is the output of tbx observe, not a cluster file: pass the cluster file, and this file with --from";
   for (const auto& [line, reason] : std::vector<std::pair<std::string, std::string>>{
            {"validate plan.json", plan},
            {"validate wide.json", plan},
@@ -84,7 +84,8 @@ TEST_F(SavedAgain, GivenForTheClustersFileTheyAreNamed) {
            {"validate snap.json", look},
            {"plan snap.json --sim w.json", look},
            {"validate drift.json", "this file is a report of tbx drift: give this command the cluster file"},
-           {"plan w.json", "this file is a simulated world: give the cluster file first, and this one after --sim"},
+           {"plan w.json",
+            "this is a simulated world, not a cluster file: pass the cluster file, and this file with --sim"},
            {"plan cluster.yaml --from plan.json",
             "this is a saved plan, not a snapshot. To make a snapshot: `tbx observe -o FILE`"}}) {
     EXPECT_TRUE(contains(expect(1, line).err, reason)) << line;

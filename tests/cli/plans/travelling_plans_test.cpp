@@ -55,7 +55,9 @@ class TravellingPlans : public CommandTest {
 TEST_F(TravellingPlans, ChangeNothingWhereNobodyChangedAnything) {
   const CommandResult plan = expect(0, "plan ci/cluster.yaml --from ci/snapshot.json --detailed-exitcode");
   EXPECT_TRUE(contains(plan.err, "ci/snapshot.json was taken just now ("));
-  EXPECT_TRUE(contains(plan.err, "Secrets that this computer does not have were not compared."));
+  EXPECT_TRUE(contains(
+      plan.err,
+      "Some secrets that the cluster file refers to are missing on this computer, so tbx did not compare them."));
   expect(0, "drift ci/cluster.yaml --from ci/snapshot.json");
   edit("- cilium\n", "- {name: cilium, values: {ui: {apiToken: brand-new}}}\n");
   const CommandResult added = expect(2, "plan ci/cluster.yaml --from ci/snapshot.json --detailed-exitcode");
@@ -89,8 +91,10 @@ TEST_F(TravellingPlans, AreAppliedWhateverChangedThatTheyDoNotRestOn) {
            {"readdress", 0, ""},
            {"foreign-machine stranger", 0, ""},
            {"power-off lab-worker-01", 3, "  host.machines[lab-worker-01].power\n    was \"running\", is \"off\"\n"},
-           {"delete-machine lab-worker-01", 3, "  host.machines[lab-worker-01]\n    existed, and is gone now\n"},
-           {"delete-node lab-worker-01", 3, "  kubernetes.nodes[lab-worker-01]\n    existed, and is gone now\n"},
+           {"delete-machine lab-worker-01", 3,
+            "  host.machines[lab-worker-01]\n    existed when the plan was made, and is gone now\n"},
+           {"delete-node lab-worker-01", 3,
+            "  kubernetes.nodes[lab-worker-01]\n    existed when the plan was made, and is gone now\n"},
            {"hide kubernetes", 4, "When Kubernetes answers again, run: tbx apply pc/plan.json --sim w.json"}}) {
     write("w.json", world);
     expect(0, "world w.json " + row.verb);
@@ -103,7 +107,7 @@ TEST_F(TravellingPlans, NeverDoMoreThanWasReviewed) {
   save();
   const EnvironmentVariable rotated("TBX_TEST_GRAFANA", "catfish-0815");
   const std::string said = expect(3, "apply pc/plan.json --yes --sim w.json").err;
-  EXPECT_TRUE(contains(said, "error: pc/plan.json can't be applied: tbx would now do other steps\n"));
+  EXPECT_TRUE(contains(said, "error: pc/plan.json can't be applied: tbx would now plan different steps\n"));
   EXPECT_TRUE(contains(said, "  upgrade-release/monitoring\n    is not in the saved plan: "));
 }
 

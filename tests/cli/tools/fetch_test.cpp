@@ -44,7 +44,7 @@ TEST_F(Fetch, LikeWhateverWritesAFileLeavesTheClustersOwnAlone) {
   const std::string spec = read("cluster.yaml");
   for (const char* words : {"observe cluster.yaml --sim w.json -o cluster.yaml",
                             "doctor cluster.yaml --sim w.json --report cluster.yaml"}) {
-    EXPECT_TRUE(contains(expect(1, words).err, "cluster.yaml is the cluster's own file")) << words;
+    EXPECT_TRUE(contains(expect(1, words).err, "the output would overwrite the cluster file cluster.yaml")) << words;
   }
   EXPECT_EQ(read("cluster.yaml"), spec);
 }

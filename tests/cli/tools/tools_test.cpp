@@ -177,7 +177,7 @@ TEST_F(Tools, OneThatAVariableNamesComesBeforeAllOthers) {
   write("bin/old-talosctl", program_text("talosctl", "v1.12.6"));
   const EnvironmentVariable named("TBX_TALOSCTL", (here_ / "bin/old-talosctl").string());
   const CommandResult result = expect(1, "tools cluster.yaml --install");
-  EXPECT_TRUE(contains(result.err, "TBX_TALOSCTL names a talosctl of a version that does not fit this cluster"));
+  EXPECT_TRUE(contains(result.err, "TBX_TALOSCTL points to a talosctl with the wrong version for this cluster"));
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6"}));
 }
 

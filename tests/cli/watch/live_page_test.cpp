@@ -30,7 +30,7 @@ struct LivePageTest : CommandTest {
 };
 
 TEST_F(LivePageTest, ShowsARunWhoeverBeganItAndThenTheNextLook) {
-  EXPECT_TRUE(contains(page.page(), "tbx is looking at the cluster for the first time."));
+  EXPECT_TRUE(contains(page.page(), "tbx is checking the cluster for the first time."));
   page.show("the first look");
   EXPECT_EQ(page.page(), "the first look");
 

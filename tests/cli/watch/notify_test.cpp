@@ -32,7 +32,7 @@ TEST_F(Notify, AddsListsAndRemovesReceiversByTheirHosts) {
   notify("--remove hooks.slack.com");
   EXPECT_TRUE(contains(read("_out/lab/receivers.json"), "SECRET2")) << "the other one stays";
   EXPECT_EQ(read("_out/.gitignore"), "*\n");
-  EXPECT_TRUE(contains(notify("--add", 1, "SECRET").err, "this is not a whole address: copy all of it"));
+  EXPECT_TRUE(contains(notify("--add", 1, "SECRET").err, "this address is incomplete: copy all of it"));
   EXPECT_TRUE(contains(notify("--add --test", 1).err, "--add, --remove and --test can't be combined"));
   EXPECT_TRUE(contains(notify("--kind slack", 1).err, "--kind works only with --add"));
 }
@@ -44,7 +44,7 @@ TEST_F(Notify, GivesTheSecretOfAWebhookOnceAndTriesIt) {
   const std::string address = "http://127.0.0.1:" + std::to_string(server.port()) + "/SECRET";
   const CommandResult added = notify("--add", 0, address);
   EXPECT_TRUE(added.out.starts_with("whsec_")) << added.out;
-  EXPECT_TRUE(contains(added.err, "messages to 127.0.0.1 are not encrypted on their way"));
+  EXPECT_TRUE(contains(added.err, "messages to 127.0.0.1 are not encrypted in transit"));
   EXPECT_EQ(notify("--test").err, "127.0.0.1 took the message.\n");
   EXPECT_TRUE(
       contains(server.heads().at(0), "\"title\":\"lab: this is a test. Messages of tbx watch will arrive here\""));

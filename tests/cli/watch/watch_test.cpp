@@ -82,7 +82,7 @@ TEST_F(WatchTest, GoesOnWithTheLastGoodCommit) {
   EXPECT_EQ(told("--branch main"), "");
   const std::vector<std::pair<std::string, std::string>> mistakes{
       {std::string(cluster) + "  oops: 1\n", "cluster.yaml:8:3"},
-      {replaced(cluster, "name: ha", "name: other"), "the file describes another cluster"},
+      {replaced(cluster, "name: ha", "name: other"), "metadata.name was changed to"},
       {replaced(cluster, "traefik]", "{name: traefik, valuesFile: ../secret.yaml}]"), "outside the repository"}};
   write("secret.yaml", "password: hidden\n");
   for (const auto& [text, mistake] : mistakes) {
@@ -127,7 +127,7 @@ TEST_F(WatchTest, SaysWhichOptionsDoNotFit) {
       {"--may data-loss", "--may"},
       {"--between 22:00-06:00", "--between works only together with --may"},
       {"--may restart --between 22-6", "--between takes two times, such as 22:00-06:00, not \"22-6\""},
-      {"--env PASSWORD", "--env works only together with --branch"},
+      {"--env PASSWORD", "so leave out --env"},
       {"--every 0", "--every takes a number of minutes from 1 to 1440, not \"0\""},
       {"--branch main", "git rev-parse failed"}};
   write("cluster.yaml", cluster);

@@ -211,7 +211,7 @@ std::vector<Obstacle> obstacles_with_ways_out() {
        [](Found& found) { found.node(2).talos.schematic = std::string(64, 'a'); }},
       {"omni", "Keep the cluster in Omni",
        [](Found& found) { found.node(0).running["SideroLinkConfig.apiUrl"] = json_text("grpc://omni"); }},
-      {"config", "a newer tbx", [](Found& found) { found.node(0).running.erase("cluster.controlPlane.endpoint"); }},
+      {"config", "update tbx", [](Found& found) { found.node(0).running.erase("cluster.controlPlane.endpoint"); }},
       {"discovery", "set cluster.discovery.enabled to true",
        [](Found& found) { found.set("cluster.discovery.enabled", json_text(false)); }},
       {"identity", "remove the copy",

@@ -32,9 +32,9 @@ const std::string member = "etcd still counts <lab-cp-03> as a member, ";
 const std::string node = "Kubernetes still lists the Node <lab-cp-03>, ";
 const std::string worker = "Kubernetes still lists the Node <lab-worker-02>, but its VM is gone.";
 const std::string gone = "but its VM is gone.";
-const std::string elsewhere = "and no VM of this computer is it. Remove it only if no other computer runs it.";
-const std::string disk = "No VM uses the disk lab-cp-03. It may still have data of pods.";
-const std::string disk_of_worker = "No VM uses the disk lab-worker-02. It may still have data of pods.";
+const std::string elsewhere = "but no VM on this computer matches it. Remove it only if no other computer runs it.";
+const std::string disk = "No VM uses the disk lab-cp-03. It may still hold data from pods.";
+const std::string disk_of_worker = "No VM uses the disk lab-worker-02. It may still hold data from pods.";
 
 std::vector<Row> rows() {
   return {
@@ -55,8 +55,8 @@ std::vector<Row> rows() {
       // Without a majority of its members etcd removes none, and there is no API.
       {{"delete-machine lab-cp-02", "delete-machine lab-cp-03"},
        {},
-       {"No VM uses the disk lab-cp-02. It may still have data of pods.", disk,
-        "Nodes of Kubernetes without a VM could not be looked for: etcd has no leader."}},
+       {"No VM uses the disk lab-cp-02. It may still hold data from pods.", disk,
+        "tbx could not search for Nodes without a VM: etcd has no leader."}},
   };
 }
 

@@ -59,7 +59,7 @@ std::vector<Row> about_machines() {
          const std::string id = lose(cluster, host, "lab-cp-03").id;
          std::erase_if(host.machines, [&](const Machine& machine) { return machine.id == id; });
        },
-       "lives, but in no VM of this computer, and tbx manages no cluster on several hosts: take it out",
+       "but not in a VM on this computer, and tbx can't manage a cluster that spans several hosts: remove the node",
        {}},
       {"two VMs with one BIOS GUID",
        {},
@@ -67,7 +67,7 @@ std::vector<Row> about_machines() {
          host.machines.push_back(host.machines.front());
          host.machines.back().id = "copy";
        },
-       "so one is a copy: remove the copy",
+       "so one is a copy: keep the VM that runs the node, and remove the copy",
        {}},
       {"a VM of generation 1",
        {},
@@ -80,9 +80,8 @@ std::vector<Row> about_machines() {
          Machine& machine = lose(cluster, host, "lab-worker-02");
          machine.mark.cluster = machine.mark.cluster_id = "shop";
        },
-       "but the VM's notes say that it belongs to the cluster shop. If it does: kubectl delete node <lab-worker-02>. "
-       "If "
-       "not, clear its notes: Get-VM -Id ",
+       "but the VM's notes say that it belongs to the cluster shop. If the notes are right, run: kubectl delete node "
+       "<lab-worker-02>. If they are wrong, clear them: Get-VM -Id ",
        {}},
   };
 }
@@ -126,7 +125,7 @@ std::vector<Row> about_clusters() {
       {"a layout that can't be read",
        {},
        with_all([](FoundNode& node) { node.running.erase("cluster.controlPlane.endpoint"); }),
-       "look for a newer tbx",
+       "update tbx",
        {}},
       {"a name that is no DNS label",
        {},
@@ -141,7 +140,7 @@ std::vector<Row> about_clusters() {
       {"different images",
        {},
        [](FoundCluster& cluster, HostState&) { cluster.nodes[1].talos.schematic = std::string(64, 'a'); },
-       "upgrade them to one image that fits all",
+       "upgrade them all to the same image",
        {}},
       {"no discovery, and addresses by DHCP",
        {},

@@ -170,11 +170,11 @@ TEST(ExplainKey, NamesWhatIsRefusedBecauseOfIt) {
 TEST(ExplainKey, IsIncompleteOnlyWhereWhatIsUnknownMatters) {
   File file;
   file.found.helm = {};
-  file.found.helm.reason = "helm is hidden";
+  file.found.helm.reason = "helm was made unreachable";
   const auto addon = file.try_explain("addons.traefik");
   EXPECT_FALSE(addon->complete);
   EXPECT_EQ(file.section("addons.traefik", "Actions"),
-            (Lines{"none, as far as could be checked", "Helm: could not be checked: helm is hidden"}));
+            (Lines{"none, as far as could be checked", "Helm: could not be checked: helm was made unreachable"}));
   EXPECT_TRUE(file.try_explain("controlPlane.memory")->complete);
 }
 

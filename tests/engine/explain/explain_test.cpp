@@ -82,7 +82,8 @@ TEST(Explain, ShowsTheArithmeticByTheMembersAsThePlanLeavesThem) {
   EXPECT_TRUE(has(first, "last-control-plane: 2 other control planes remain"));
   EXPECT_TRUE(has(first, "protected: neither the cluster file nor the VM's notes protect demo-cp-03"));
   const auto second = section(world.explain("leave-etcd/demo-cp-02"), "Rules");
-  EXPECT_TRUE(has(second, "checked against the etcd members expected after the earlier steps: demo-cp-01, demo-cp-02"));
+  EXPECT_TRUE(has(
+      second, "the safety rules assume these etcd members once the earlier steps are done: demo-cp-01, demo-cp-02"));
   EXPECT_TRUE(has(second,
                   "etcd-quorum: 2 -> 1 member, tolerates 0 failures: 1 of the 1 members that stay is "
                   "healthy, and 1 is needed"));
@@ -101,18 +102,18 @@ TEST(Explain, SaysWhomItWaitsForAndTheLongestChainThroughIt) {
 
 TEST(Explain, SaysThatAWaitMayTakeLongerWhileItGetsOn) {
   const World world{small_cluster(3, 1), converged_world(small_cluster(1, 1))};
-  EXPECT_TRUE(
-      has(section(world.explain("await-talos/demo-cp-02"), "If it fails"),
-          "deadline: 15 min for all attempts together (the default); up to 45 min as long as it makes progress"));
+  EXPECT_TRUE(has(section(world.explain("await-talos/demo-cp-02"), "If it fails"),
+                  "deadline: 15 min, including all retries (the default); extended to at most 45 min while the action "
+                  "makes progress"));
 }
 
 TEST(Explain, SaysWhatComesOfAFailureAndWhereTheSnapshotIs) {
   World world{small_cluster(1, 1), converged_world(small_cluster(3, 1))};
   world.wanted.deadline_seconds["leave-etcd"] = 90;
   const auto failure = section(world.explain("leave-etcd/demo-cp-03"), "If it fails");
-  EXPECT_TRUE(has(failure, "deadline: 1 min 30 s for all attempts together (the file's deadlines.leave-etcd)"));
+  EXPECT_TRUE(has(failure, "deadline: 1 min 30 s, including all retries (the file's deadlines.leave-etcd)"));
   EXPECT_TRUE(has(failure,
-                  "skipped: only the 12 actions that wait for this one: stop-machine/demo-cp-03, "
+                  "skipped: tbx skips only the 12 actions that wait for this one: stop-machine/demo-cp-03, "
                   "delete-node/demo-cp-03, delete-machine/demo-cp-03 and 9 more"));
   EXPECT_TRUE(
       has(failure,

@@ -80,7 +80,7 @@ TEST(Findings, NameTheNodesOfARenamedPoolThatHoldTheMemory) {
     const auto findings = findings_of({health_of(host), here, &spec});
     ASSERT_EQ(findings.size(), each.named.empty() ? 0U : 1U) << each.wanted.front();
     if (findings.empty()) continue;
-    const std::string told = "Nodes that the file no longer names still use some: ";
+    const std::string told = "Old nodes that are no longer in the file still use memory: ";
     EXPECT_EQ(findings.front().why.find(told + each.named + ". ") != std::string::npos, each.named != "others")
         << findings.front().why;
   }

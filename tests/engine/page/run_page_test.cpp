@@ -34,7 +34,7 @@ TEST(RunPage, SaysFirstHowFarItIs) {
     return over;
   };
   EXPECT_EQ(headline({run(), true, 45}), "tbx apply is running: 1 of 3 steps are done.");
-  EXPECT_EQ(headline({run(), false, 20}), "tbx apply was cut off: 1 of 3 steps are done.");
+  EXPECT_EQ(headline({run(), false, 20}), "tbx apply was interrupted: 1 of 3 steps are done.");
   EXPECT_EQ(headline({ended(ExitCode::done), false, 90}), "tbx apply: everything was done.");
   EXPECT_EQ(headline({ended(ExitCode::failed), false, 90}), "tbx apply did not get everything done.");
   EXPECT_EQ(headline({ended(ExitCode::interrupted), false, 90}), "tbx apply was stopped: 1 of 3 steps are done.");

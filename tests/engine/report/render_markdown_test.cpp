@@ -33,7 +33,7 @@ Impact: 1 DATA LOSS, 1 restart; affected: c-worker-02
 > Refused by a safety rule:
 > - delete machine c-cp-01 (<code>last-control-plane</code>): 1 -&gt; 0 control planes
 
-1 action waits for a refused step, and will not start.
+1 action waits for a step that was refused, and so will not start.
 
 > [!WARNING]
 > Could not be checked, so tbx leaves it alone:
@@ -61,7 +61,7 @@ TEST(PlanMarkdown, NamesOnceWhatDisturbsManyNodesInTheSameWay) {
   for (Action& action : plan.actions) action.impact = Impact::disruptive;
   const std::string text = plan_to_markdown(plan);
   EXPECT_TRUE(test::contains(text,
-                             "\n- **disruptive** cordon and drain node c-worker-01, the same on c-worker-02, -03 "
+                             "\n- **disruptive** cordon and drain node c-worker-01, the same steps on c-worker-02, -03 "
                              "(2 nodes): because\n\n<details>"));
   EXPECT_TRUE(test::contains(text, "\n- c-worker-02, -03 (2 nodes): the same steps\n"));
 }

@@ -107,7 +107,8 @@ TEST(Status, SaysThatEtcdsDataIsGoneAndNotThatThereNeverWasAny) {
   found.kubernetes.presence = Presence::absent;
   const std::string text = status_of(wanted, found);
   EXPECT_NE(text.find("no Kubernetes any more"), std::string::npos) << text;
-  EXPECT_NE(text.find("etcd  all data is lost: no control plane has a copy of it\n"), std::string::npos) << text;
+  EXPECT_NE(text.find("etcd  data lost: no control plane has it (tbx plan shows what to do)\n"), std::string::npos)
+      << text;
 }
 
 TEST(Status, CountsAllControlPlanesWhereEtcdHasNoLeader) {

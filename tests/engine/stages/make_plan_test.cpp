@@ -201,10 +201,10 @@ TEST(MakePlan, PlansNothingAtAllWhileTheHostIsUnknown) {
   ClusterSpec spec = small_cluster(1, 1);
   Observed found = converged_world(spec);
   found.host = {};
-  found.host.reason = "hyperv is hidden";
+  found.host.reason = "hyperv was made unreachable";
   Plan plan = make_plan(spec, found);
   EXPECT_TRUE(plan.actions.empty());
-  EXPECT_EQ(plan.unknown.front(), (Unknown{System::hyperv, "hyperv is hidden"}));
+  EXPECT_EQ(plan.unknown.front(), (Unknown{System::hyperv, "hyperv was made unreachable"}));
 }
 
 TEST(MakePlan, TakesNothingOfKubernetesForAbsentWhileItIsUnknown) {

@@ -43,7 +43,8 @@ const std::vector<Row> rows{
      .limits = {.may = Impact::in_place},
      .changes = commit(Impact::in_place),
      .applied = {0, 15, 75},
-     .told = {"ha: commit 1a2b could not be applied in 3 attempts, so tbx watch has stopped trying"}},
+     .told = {"ha: commit 1a2b could not be applied in 3 attempts, so tbx watch has stopped trying: run tbx apply "
+              "yourself"}},
     {.name = "by day it waits for the night", .limits = nightly, .changes = commit(Impact::restart)},
     {.name = "at night it does not",
      .limits = nightly,

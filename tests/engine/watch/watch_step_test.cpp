@@ -89,7 +89,7 @@ const std::vector<Row> rows{
      {"2: w2 is not ready", "4: w2 is missing"}},
     {"what one look finds is one message",
      {"w1 w2 traefik", "w1 w2 traefik", "traefik", "traefik", "", ""},
-     {"2: 3 things need your attention", "4: 2 things are well again", "6: all is well again"}},
+     {"2: 3 things need your attention", "4: 2 problems are resolved", "6: all is well again"}},
     {"not seen is not gone",
      {"traefik", "traefik", "?helm", "?helm", "?helm", "traefik", "", ""},
      {"2: traefik differs from what was applied", "8: all is well again"}},

@@ -194,7 +194,7 @@ TEST_F(Access, IsCancelledInTheMiddleOfAWait) {
   Status status = apply(provider(server.port()), AwaitRoute{"grafana.lab.local", "/"}, stop.get_token());
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error(),
-            (Error{ErrorKind::cancelled, "stopped while waiting for grafana.lab.local to answer: HTTP 503", ""}));
+            (Error{ErrorKind::cancelled, "interrupted while waiting for grafana.lab.local to answer: HTTP 503", ""}));
 }
 
 TEST_F(Access, DoesNothingOnceItIsCancelled) {

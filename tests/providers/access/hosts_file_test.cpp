@@ -183,10 +183,10 @@ TEST_F(HostsFile, KeepsTheBackupOfAWriteThatWasCutOff) {
   write(folder / "hosts.tbx-backup", "what it said");
   Status status = write_hosts_file(path, lab, wanted);
   ASSERT_FALSE(status);
-  EXPECT_EQ(status.error().message,
-            "cannot write " + path.string() + ": an earlier change was interrupted and left the old text in " +
-                (folder / "hosts.tbx-backup").string() + ": compare both files, keep the right text in " +
-                path.string() + ", and delete the backup");
+  EXPECT_EQ(status.error().message, "cannot write " + path.string() +
+                                        ": an earlier change was interrupted and left the backup " +
+                                        (folder / "hosts.tbx-backup").string() + ": compare it with " + path.string() +
+                                        ", correct that file if needed, then delete the backup");
   EXPECT_EQ(read(folder / "hosts.tbx-backup"), "what it said");
 }
 

@@ -64,7 +64,7 @@ TEST_F(HelmProviderTest, AnotherArchiveUnderTheSameVersionIsNotInstalledUnseen) 
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().kind, ErrorKind::rejected);
   for (const char* part :
-       {"https://charts.example.org has replaced web-1.2.0.tgz without a new version: release web was installed from",
+       {"https://charts.example.org now serves a different web-1.2.0.tgz under the same version than when release web",
         "tbx has changed nothing", "-n web label secret sh.helm.release.v1.web.v1 tbx/chart-"}) {
     EXPECT_NE(refused.error().message.find(part), std::string::npos) << refused.error().message;
   }
@@ -177,8 +177,9 @@ TEST_F(HelmProviderTest, AChartThatIsNotThereIsToldBeforeHelmIsAsked) {
   std::filesystem::remove_all(folder / "charts/web");
   const Status status = apply(InstallRelease{"web"});
   ASSERT_FALSE(status);
-  EXPECT_EQ(status.error().message, "the chart " + (folder / "charts/web").generic_string() +
-                                        " can't be read: the file is missing, or too large for a chart");
+  EXPECT_EQ(status.error().message,
+            "the chart " + (folder / "charts/web").generic_string() +
+                " can't be read: the file is missing or unreadable, or it makes the chart too large for tbx");
   EXPECT_TRUE(tools.changes().empty());
 }
 
@@ -361,8 +362,8 @@ TEST_F(HelmProviderTest, AFailingHelmIsRejectedWithItsMessageAndWithoutSecrets) 
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().kind, ErrorKind::rejected);
   EXPECT_EQ(status.error().message,
-            "installing the release web: execution error at (web/all.yaml:1:2): the password (secret) is no good; "
-            "correct the values of the addon");
+            "installing the release web: execution error at (web/all.yaml:1:2): the password (secret) is no good; fix "
+            "the addon's Helm values in the cluster file");
   EXPECT_EQ(status.error().detail.find("hunter2"), std::string::npos);
   EXPECT_FALSE(std::filesystem::exists(credentials() / "values-web.yaml"));
 }

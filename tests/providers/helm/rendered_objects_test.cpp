@@ -95,7 +95,7 @@ TEST(RenderedObjects, AFewAliasesCanStandForMoreThanMemoryHolds) {
     manifest += fmt::format("{0}: &{0} [{1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}, {1}]\n", name, before);
   }
   EXPECT_EQ(parse_manifest(manifest).error().message,
-            "its manifest has an object of more than a million values, more than tbx reads");
+            "an object in its manifest has more than a million fields, which is too large for tbx");
 }
 
 TEST(RenderedObjects, NamesAreForPeople) {

@@ -73,13 +73,13 @@ TEST_F(AwaitingAnAddress, IsOverAsSoonAsTalosAnswersThere) {
 
 TEST_F(AwaitingAnAddress, GoesOnWhileTheMachineBoots) {
   get_address("172.28.16.9");
-  EXPECT_EQ(what_it_waited_for(), "stopped while waiting: Talos does not answer at 172.28.16.9 yet");
+  EXPECT_EQ(what_it_waited_for(), "interrupted while waiting: Talos does not answer at 172.28.16.9 yet");
   EXPECT_EQ(reconnections(), 0);
 }
 
 TEST_F(AwaitingAnAddress, TellsThatNoneCameWhereItsDeadlineEndsItWhileItLooks) {
   host.answers["machine-reconnect"] = {{"action", "kept"}};
-  EXPECT_EQ(what_it_waited_for(true), "stopped while waiting: no address from DHCP yet");
+  EXPECT_EQ(what_it_waited_for(true), "interrupted while waiting: no address from DHCP yet");
   EXPECT_EQ(reconnections(), 1) << "a guest that is young gets one by itself";
 }
 

@@ -39,7 +39,7 @@ TEST(HypervFailure, IsKnownByItsIdWhateverLanguageWindowsSpeaks) {
   const Error error = hyperv_error(failed("OutOfMemory,Microsoft.HyperV.PowerShell.Commands.StartVM",
                                           "Nicht genug Arbeitsspeicher. (0x8007000E)", "0x8007000E"));
   EXPECT_EQ(error.kind, ErrorKind::rejected);
-  EXPECT_NE(error.message.find("not enough free memory"), std::string::npos) << error.message;
+  EXPECT_NE(error.message.find("does not have enough free memory"), std::string::npos) << error.message;
   EXPECT_NE(error.detail.find("Nicht genug Arbeitsspeicher"), std::string::npos);
 }
 

@@ -59,8 +59,8 @@ TEST_F(ArchiveMedium, SaysWhereItsFilesAreGatheredBeforeItIsWritten) {
   ASSERT_FALSE(written);
   EXPECT_EQ(
       written.error().message,
-      "medium.iso can't be written: the files are first collected in /is-not-there, and that failed: No such file or "
-      "directory. This needs as much free space there as the file itself. To use another folder, set TMPDIR");
+      "medium.iso can't be written: tbx can't write a temporary file in /is-not-there: No such file or directory. That "
+      "folder needs as much free space as the finished file takes. To use another folder, set TMPDIR");
 }
 
 TEST_F(ArchiveMedium, SaysWhichFileCannotBeRead) {

@@ -72,7 +72,9 @@ TEST(PerformKubernetes, MakesNoNodeByLabellingOne) {
 TEST(PerformKubernetes, DeletesANodeByItsUidAndOnlyTheMachineThatIsMeant) {
   KubernetesStage stage;
   Status another = stage.apply(DeleteNode{"demo-worker-01", "bios-7"});
-  EXPECT_EQ(another.error().message, "the Node demo-worker-01 now belongs to another VM than the one that tbx deletes");
+  EXPECT_EQ(another.error().message,
+            "the Node demo-worker-01 now belongs to a different VM, not to the one that tbx is deleting, so tbx keeps "
+            "the Node");
   EXPECT_EQ(stage.calls_of(DeleteNode{"demo-worker-01", "bios-2"}),
             (Calls{"kubectl get nodes demo-worker-01 --output=json",
                    "kubectl delete --raw=/api/v1/nodes/demo-worker-01 --filename=-"}));
@@ -197,8 +199,8 @@ TEST(PerformKubernetes, SaysThatAnUpgradeSkipsARelease) {
                                            "unsupported upgrade path 1.35->1.37 (from \"1.35.4\" to \"1.37.0\")\n"};
   Status status = stage.apply(UpgradeKubernetes{"demo", "v1.35.4", "v1.37.0"});
   EXPECT_EQ(status.error().message,
-            "Kubernetes can't be upgraded to v1.37.0 in one step: unsupported upgrade path 1.35->1.37 (from \"1.35.4\" "
-            "to \"1.37.0\")");
+            "Kubernetes can't be upgraded directly to v1.37.0: upgrade one minor release at a time: unsupported "
+            "upgrade path 1.35->1.37 (from \"1.35.4\" to \"1.37.0\")");
 }
 
 }  // namespace

@@ -74,9 +74,10 @@ TEST(KubernetesWaits, TakeNoNodeOfAnotherMachineForTheOne) {
   Status status = stage.apply(AwaitNode{"demo-cp-01"});
   EXPECT_EQ(
       status.error(),
-      (Error{ErrorKind::cancelled,
-             "stopped while waiting for demo-cp-01: Kubernetes still shows the Node of an earlier VM with this name",
-             ""}));
+      (Error{
+          ErrorKind::cancelled,
+          "interrupted while waiting for demo-cp-01: Kubernetes still shows the Node of an earlier VM with this name",
+          ""}));
 }
 
 TEST(KubernetesWaits, GiveUpAMachineThatIsOff) {
@@ -160,7 +161,9 @@ TEST(KubernetesWaits, KnowALostNodeByItsSilence) {
     if (++looks == 2) node["status"]["conditions"][0]["status"] = "Unknown";
   };
   EXPECT_TRUE(stage.apply(AwaitNodeLost{"demo-worker-01"}));
-  EXPECT_EQ(stage.told, Told{"the Node is still Ready: its VM may be running somewhere else"});
+  EXPECT_EQ(
+      stage.told,
+      Told{"the Node is still Ready, although its VM is gone: if a copy of the VM runs on another host, turn it off"});
 }
 
 TEST(KubernetesDrain, SaysWhatKeepsPodsUntilTheyAreGone) {
@@ -187,7 +190,7 @@ TEST(KubernetesDrain, NamesThemAtItsDeadlineAndWhatToDo) {
             (Error{ErrorKind::cancelled,
                    "demo-worker-01 is cordoned, but not drained: store/web-kjpwh can't be evicted because of a "
                    "disruption budget; store/free-kx7vc is still terminating; run more replicas on other nodes or "
-                   "loosen the budget, and apply again",
+                   "relax the disruption budget, and apply again",
                    ""}));
 }
 

@@ -108,7 +108,7 @@ TEST_F(Deliver, SaysWhatToDoAboutEachRefusal) {
   } rows[] = {
       {answer(204, "", ""), ""},
       {answer(429, "Retry-After: 30\r\n", "rate_limited"),
-       "busy: 127.0.0.1 got too many messages, and takes no more for 30 s"},
+       "busy: 127.0.0.1 has reached its rate limit, and accepts no more messages for now for 30 s"},
       {answer(400, "", "invalid_blocks"), "rejected: 127.0.0.1 refused the message: HTTP 400, invalid_blocks"},
       {answer(404, "", R"({"message": "Unknown Webhook", "code": 10015})"),
        "rejected: 127.0.0.1 does not accept messages at this address (HTTP 404, Unknown Webhook). Create a new "
@@ -119,7 +119,7 @@ TEST_F(Deliver, SaysWhatToDoAboutEachRefusal) {
       {answer(301, "Location: https://example.org/\r\n", ""),
        "rejected: 127.0.0.1 has moved (HTTP 301). Open the old address in a browser to find the new one. Then "
        "add the new one with tbx notify, and remove the old one"},
-      {answer(503, "", "<html>Bad</html>"), "unreachable: 127.0.0.1 can't take messages now: HTTP 503"},
+      {answer(503, "", "<html>Bad</html>"), "unreachable: 127.0.0.1 can't accept messages now: HTTP 503"},
   };
   for (const auto& row : rows) EXPECT_EQ(outcome(row.reply), row.outcome) << row.reply.text;
   const std::string refused = outcome_at(test::closed_port());

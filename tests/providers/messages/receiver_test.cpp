@@ -34,9 +34,9 @@ TEST(Receiver, IsKnownByItsAddress) {
       {"http://[::1]:8080/x?a=@b", {}, "[::1]", ReceiverKind::webhook},
       {"https://notdiscord.com/x", {}, "notdiscord.com", ReceiverKind::webhook},
       {"", ReceiverKind::toast, "this computer", ReceiverKind::toast},
-      {"hooks.slack.com/x", {}, "this is not a whole address: copy all of it, beginning with https://", {}},
-      {"https://a.b/x y", {}, "this is not a whole address: copy all of it, beginning with https://", {}},
-      {"https://ntfy.sh", {}, "an address of ntfy ends with its topic, as in https://ntfy.sh/my-topic", {}},
+      {"hooks.slack.com/x", {}, "this address is incomplete: copy all of it, beginning with https://", {}},
+      {"https://a.b/x y", {}, "this address is incomplete: copy all of it, beginning with https://", {}},
+      {"https://ntfy.sh", {}, "an ntfy address has to end with the topic, as in https://ntfy.sh/my-topic", {}},
       {"https://team.webhook.office.com/x",
        {},
        "Microsoft has shut down the webhooks at team.webhook.office.com: in Teams, add the workflow \"Send webhook "

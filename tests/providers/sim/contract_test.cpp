@@ -93,7 +93,8 @@ TEST(SimContract, AnArmedFailureIsRejectedOnceWithItsMessage) {
   Status status = lab.apply(DownloadImage{"v1.12.4-amd64"});
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().kind, ErrorKind::rejected);
-  EXPECT_EQ(status.error().message, "download-image failed on v1.12.4-amd64, as fail-next asked for");
+  EXPECT_EQ(status.error().message,
+            "download-image failed on v1.12.4-amd64 on purpose, as requested with tbx world FILE fail-next");
   EXPECT_TRUE(lab.apply(DownloadImage{"v1.12.4-amd64"}));
 }
 
@@ -124,7 +125,8 @@ TEST(SimContract, AFailedLookIsUnknownWithItsReason) {
 TEST(SimContract, AHiddenSystemIsUnknownAndSaysHowToBringItBack) {
   SimLab lab(wanted());
   lab.world("hide helm");
-  EXPECT_EQ(lab.look().helm.reason, "helm is hidden (tbx world FILE unhide helm brings it back)");
+  EXPECT_EQ(lab.look().helm.reason,
+            "helm was made unreachable in this simulated world (to undo that: tbx world FILE unhide helm)");
   lab.world("unhide helm");
   EXPECT_EQ(lab.look().helm.presence, Presence::absent);
 }

@@ -128,7 +128,7 @@ TEST(WorldFile, SaysWhatIsWrongWithAFile) {
             "is a world of format 99, and this version of tbx reads format 1: use the tbx that made it, or begin a new "
             "one");
   EXPECT_EQ(message("{\"tbxWorld\":1,\"world\":{\"clock\":5}}\n"), "is damaged: /clock: expected an object, found 5");
-  EXPECT_EQ(message("{\"tbxWorld\":1,\"world\":{}}\nnonsense\n"), "is damaged: a line is no JSON object");
+  EXPECT_EQ(message("{\"tbxWorld\":1,\"world\":{}}\nnonsense\n"), "is damaged: a line is not a JSON object");
   EXPECT_EQ(message(""), "");
 }
 

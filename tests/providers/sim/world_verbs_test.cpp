@@ -26,14 +26,15 @@ std::string mistake(const std::string& words) {
 }
 
 TEST(WorldVerbs, SayWhatIsWrongWithWords) {
-  EXPECT_EQ(mistake(""), "a verb is missing: tbx world FILE show");
+  EXPECT_EQ(mistake(""), "say what to do with the simulated world, such as: tbx world FILE show");
   EXPECT_EQ(mistake("power-of x"), "there is no verb \"power-of\": did you mean \"power-off\"?");
   EXPECT_EQ(mistake("power-off"), "power-off needs more arguments: tbx world FILE power-off NODE");
   EXPECT_EQ(mistake("clear-alarms now"), "clear-alarms takes fewer arguments: tbx world FILE clear-alarms");
   EXPECT_EQ(mistake("readdress 10.0.0.0/30"), "10.0.0.0/30 has too few addresses for a switch");
   EXPECT_EQ(mistake("show --format jsn"), "\"jsn\" is not a format: use text or json: did you mean \"json\"?");
   EXPECT_EQ(mistake("hide hyprv"), "there is no system \"hyprv\": did you mean \"hyperv\"?");
-  EXPECT_EQ(mistake("hide helm demo-worker-01"), "helm does not answer for each node: hide talos NODE");
+  EXPECT_EQ(mistake("hide helm demo-worker-01"),
+            "helm can't be hidden on a single node. Only Talos can: hide talos NODE");
   EXPECT_EQ(mistake("autoscale traefik many"), "\"many\" is not a number of replicas");
   EXPECT_EQ(mistake("fail-next create-machin"),
             "there is no kind of action \"create-machin\": did you mean \"create-machine\"?");
@@ -52,7 +53,7 @@ TEST(WorldVerbs, NameTheNearestMachine) {
             "there is no machine \"build-sever\": did you mean \"build-server\"?");
   words = {"set", "build-server", "cpu=4"};
   EXPECT_EQ(run_world_verb(lab.simulation.file(), words).error().message,
-            "\"cpu\" can't be set, write for example cpus=4 memory=8Gi: did you mean \"cpus\"?");
+            "\"cpu\" is not a setting of a VM: write for example cpus=4 memory=8Gi: did you mean \"cpus\"?");
 }
 
 TEST(WorldVerbs, AllHaveTheirHelpAndAnExampleThatIsRead) {
@@ -87,7 +88,7 @@ TEST(WorldVerbs, WaitLetsTimePassWhileNothingIsChanged) {
   lab.world("power-off demo-worker-01");
   lab.world("at 60 power-on demo-worker-01");
   EXPECT_TRUE(is_ready()) << "nobody has missed its kubelet yet";
-  EXPECT_EQ(lab.world("wait 50s"), "50 s of virtual time have passed");
+  EXPECT_EQ(lab.world("wait 50s"), "50 s of simulated time have passed");
   EXPECT_FALSE(is_ready());
   lab.world("wait 5m");
   EXPECT_TRUE(is_ready());

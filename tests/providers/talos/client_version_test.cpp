@@ -43,8 +43,8 @@ TEST(ClientVersion, APlanTellsBeforeItsFirstStepWhereAnotherTalosctlIsDue) {
   plan.actions = {{UpgradeTalos{"demo-cp-01", "v1.12.6", "v1.13.9", ""}, "", Impact::none, {}},
                   {UpgradeTalos{"demo-cp-01", "v1.13.9", "v1.14.2", ""}, "", Impact::none, {}}};
   EXPECT_EQ(stops_half_way({"v1.13.1", 13}, plan),
-            "talosctl v1.13.1 can't manage Talos v1.14.2, so apply will stop before it upgrades demo-cp-01. Then "
-            "install talosctl v1.14 with `tbx tools --install`, and run apply again to continue.");
+            "talosctl v1.13.1 can't manage Talos v1.14.2, so apply will stop before it upgrades demo-cp-01. When it "
+            "has stopped, install talosctl v1.14 with `tbx tools --install`, and run apply again.");
   EXPECT_EQ(stops_half_way({"v1.14.0", 14}, plan), "");
 }
 

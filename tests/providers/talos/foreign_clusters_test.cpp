@@ -86,7 +86,7 @@ TEST(ForeignClusters, AreNotMixedUpWhenAnAddressHasMoved) {
   stage.found.host.machines.front().bios_guid = "another";
   const FoundClusters found = stage.find();
   ASSERT_EQ(found.closed.size(), 1U);
-  EXPECT_NE(found.closed.front().reason.find("another machine answers"), std::string::npos);
+  EXPECT_NE(found.closed.front().reason.find("a different machine answers"), std::string::npos);
 }
 
 TEST(ForeignClusters, AreSavedWithTheirSecretsAndAWayBack) {
@@ -124,7 +124,8 @@ TEST(ForeignClusters, AreNotTakenOverWithSecretsThatNoLongerOpenThem) {
   const std::filesystem::path saved = stage.folder / "saved";
   const Status done = save_foreign_cluster(stage.talos, stage.out / "talosconfig", saved, cluster);
   ASSERT_FALSE(done);
-  EXPECT_NE(done.error().message.find("the cluster does not accept the secrets from the machine config of demo-cp-01"),
+  EXPECT_NE(done.error().message.find(
+                "the cluster rejects credentials made from the secrets in the machine config of demo-cp-01"),
             std::string::npos)
       << done.error().message;
   EXPECT_FALSE(std::filesystem::exists(saved / "talosconfig")) << "nothing seems to be ready";

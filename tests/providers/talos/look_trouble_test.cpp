@@ -84,7 +84,7 @@ TEST(TalosLookTrouble, AMachineOfAnotherClusterIsUnknown) {
   EXPECT_EQ(foreign.presence, Presence::unknown);
   EXPECT_EQ(foreign.reason,
             "demo-worker-01 answers, but its certificate was not made with the secrets in _out/demo: it belongs to "
-            "another cluster, or the secrets were replaced");
+            "another cluster, or the secrets were replaced. Restore the secrets.yaml that the cluster was made with");
   expect_running(stage, {"demo-cp-01", "demo-cp-02", "demo-cp-03"});
 }
 
@@ -150,8 +150,8 @@ TEST(TalosLookTrouble, WithoutSecretsAndTalosconfigWhatIsConfiguredIsUnknownAndN
   const TalosNode& node = stage.look().talos.at("demo-cp-01");
   EXPECT_EQ(node.presence, Presence::unknown);
   EXPECT_EQ(stage.plain(node.reason),
-            "the state of demo-cp-01 at <demo-cp-01> can't be read: the cluster's talosconfig is missing, and Talos "
-            "does not answer without it");
+            "the state of demo-cp-01 at <demo-cp-01> can't be read: the cluster's talosconfig is missing, so tbx can't "
+            "connect to Talos: tbx apply writes it again");
   EXPECT_EQ(stage.found.etcd.presence, Presence::unknown);
   EXPECT_FALSE(std::filesystem::exists(stage.out / "talosconfig"));
 }

@@ -302,7 +302,8 @@ TEST(PerformTalosConfig, AwaitingEndsWhereItLeadsNowhere) {
   Status status = stage.apply(AwaitTalos{worker});
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().kind, ErrorKind::rejected);
-  EXPECT_EQ(status.error().message, "demo-worker-01 belongs to another cluster");
+  EXPECT_EQ(status.error().message,
+            "demo-worker-01 rejects this cluster's credentials: restore the cluster's original secrets.yaml");
   machine_named(stage.found, worker).power = Power::off;
   EXPECT_EQ(stage.apply(AwaitTalos{worker}).error().message, "VM demo-worker-01 is off");
 }

@@ -117,7 +117,7 @@ TEST(PerformTalosCredentials, ATalosconfigWaitsForTheFirstAddress) {
     machine.dhcp_address.clear();
   }
   EXPECT_EQ(stage.apply(WriteTalosconfig{"demo"}).error(),
-            (Error{ErrorKind::unreachable, "no control plane of demo has got an address yet", ""}));
+            (Error{ErrorKind::unreachable, "no control plane of demo has an address yet", ""}));
   EXPECT_EQ(text_of(stage.out / "talosconfig"), before);
 }
 

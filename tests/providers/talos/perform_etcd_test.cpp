@@ -84,7 +84,7 @@ TEST(PerformEtcd, TellsWhatAMemberIsWaitedFor) {
   EXPECT_EQ(absent.waited_for(op), "etcd is preparing");
   StagedTalos learner;
   learner.talos.member("demo-cp-03").is_learner = true;
-  EXPECT_EQ(learner.waited_for(op), "etcd is running (3 of 3 members started), demo-cp-03 is a learner");
+  EXPECT_EQ(learner.waited_for(op), "etcd is running (3 of 3 members started); demo-cp-03 is still an etcd learner");
   StagedTalos without_leader;
   without_leader.talos.leader.clear();
   without_leader.talos.members[1].node.clear();

@@ -38,8 +38,10 @@ TEST(ShutDown, AsksNobodyWithoutCredentials) {
   StagedTalos stage;
   std::filesystem::remove(stage.out / "secrets.yaml");
   std::filesystem::remove(stage.out / "talosconfig");
-  EXPECT_EQ(shut_down(stage).error(),
-            (Error{ErrorKind::rejected, "the cluster's talosconfig is missing, so tbx can't ask Talos", ""}));
+  EXPECT_EQ(
+      shut_down(stage).error(),
+      (Error{ErrorKind::rejected,
+             "the cluster's talosconfig is missing, so tbx can't connect to Talos: tbx apply writes it again", ""}));
   EXPECT_TRUE(stage.talos.calls.empty());
   EXPECT_FALSE(std::filesystem::exists(stage.out / "talosconfig")) << "talosctl would make an empty one";
 }

@@ -121,7 +121,7 @@ class HostTrouble : public HostFailure {
 TEST_F(HostTrouble, OfAVmThatDoesNotStartWithItsNewSizeGivesItsOldOneBack) {
   converge_or_copy("failures");
   edit("memory: 2Gi => memory: 20Gi");
-  EXPECT_TRUE(contains(tbx(1, "apply cluster.yaml --yes").err, "not enough free memory"));
+  EXPECT_TRUE(contains(tbx(1, "apply cluster.yaml --yes").err, "does not have enough free memory"));
   EXPECT_TRUE(contains(machines(), "Running, 2 CPUs, 2048 MB"));
   edit("memory: 20Gi => memory: 2Gi");
   tbx(0, "apply cluster.yaml --yes");

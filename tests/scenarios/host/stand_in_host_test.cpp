@@ -58,7 +58,7 @@ TEST_F(OnAHost, DestroysAClusterWhoseSecretsAreLostForSomebodyWhoTypesItsId) {
   fs::remove_all("w.json.out");
   EXPECT_TRUE(contains(tbx(3, "plan cluster.yaml --detailed-exitcode").out, "[secrets-lost]"));
   const std::string shown = tbx(3, "destroy cluster.yaml --yes").out;
-  EXPECT_TRUE(contains(shown, "tbx has no secrets.yaml of the cluster lab, so it can't tell"));
+  EXPECT_TRUE(contains(shown, "tbx has no secrets.yaml for the cluster lab, so it can't tell"));
   EXPECT_TRUE(contains(shown, "The cluster was made on 20"));
   EXPECT_TRUE(contains(shown, "The cluster was made from the file " + fs::absolute("cluster.yaml").string()));
   const std::string id = host_seen().at("machines").at(0).at("mark").at("cluster_id");

@@ -86,8 +86,8 @@ TEST(PatchFields, AreThoseOfTheReleaseThatReadsThem) {
   expect_with("version: v1.12.12",
               {{trim, {"6:36: error: FilesystemTrimConfig needs Talos 1.14, but talos.version is v1.12.12"}}});
   expect_with("", {{trim,
-                    {"6:36: warning: FilesystemTrimConfig needs Talos 1.14, but a new cluster gets v1.13.12: set "
-                     "talos.version to a release that fits"}}});
+                    {"6:36: warning: FilesystemTrimConfig needs Talos 1.14, but a new cluster gets Talos v1.13.12 by "
+                     "default: set talos.version to a release that supports this setting"}}});
   expect_with("version: v1.11.6", {{document("LinkConfig, name: eth1"),
                                     {"6:36: error: LinkConfig needs Talos 1.12, but talos.version is v1.11.6"}}});
   expect_with("version: v1.12.12", {{"{cluster: {apiServer: {extraArgs: {a: [b, c]}}}}",
@@ -97,10 +97,11 @@ TEST(PatchFields, AreThoseOfTheReleaseThatReadsThem) {
                {document("VolumeConfg, name: a"),
                 {"6:36: error: Talos has no document of the kind \"VolumeConfg\": did you mean \"VolumeConfig\"?"}}});
   // Nobody knows yet what a release after those that are described takes.
-  expect_with("version: v1.15.0", {{"{machine: {sysctl: {a: b}}}",
-                                    {"5:20: warning: tbx does not know Talos 1.15 yet, and treats it like 1.14: update "
-                                     "tbx, or set TBX_RELEASES to the path of a newer list of releases",
-                                     "6:24: warning: unknown key \"sysctl\": did you mean \"sysctls\"?"}}});
+  expect_with("version: v1.15.0",
+              {{"{machine: {sysctl: {a: b}}}",
+                {"5:20: warning: tbx does not know Talos 1.15 yet, and treats it like 1.14: update tbx, or set "
+                 "TBX_RELEASES to the path of a newer copy of specs/releases.yaml from the source code of tbx",
+                 "6:24: warning: unknown key \"sysctl\": did you mean \"sysctls\"?"}}});
 }
 
 TEST(PatchFields, AreTakenAsTalosTakesThem) {

@@ -12,11 +12,11 @@ TEST(PatchPitfalls, AreFilesWithWhichNoNodeStarts) {
   const auto file = [](const std::string& keys) { return "patches: [{machine: {files: [{" + keys + "}]}}]"; };
   expect_problems({
       {file("path: /var/etc/note, content: a"),
-       {"5:32: error: this file has no op, so Talos would fail at each start: write op: create for a new file, and "
-        "append or overwrite for an existing one"}},
+       {"5:32: error: this entry of machine.files has no op, so Talos would fail at each start: write op: create for a "
+        "new file, and append or overwrite for an existing one"}},
       {file("path: /var/etc/note, content: a, op: \"\""),
-       {"5:32: error: this file has no op, so Talos would fail at each start: write op: create for a new file, and "
-        "append or overwrite for an existing one"}},
+       {"5:32: error: this entry of machine.files has no op, so Talos would fail at each start: write op: create for a "
+        "new file, and append or overwrite for an existing one"}},
       {file("path: /etc/note, content: a, op: create"),
        {"5:33: error: Talos can create files only below /var, and fails at each start with any other path: choose a "
         "path there"}},
@@ -33,8 +33,8 @@ TEST(PatchPitfalls, AreFilesWithWhichNoNodeStarts) {
       {file("path: /etc/cri/conf.d/20-customization.part, content: a, op: create"), {}},
       {file("path: /etc/hosts, content: a, op: overwrite"), {}},
       {"patches: [{machine: {disks: [{device: /dev/sdb, partitions: [{mountpoint: /var/mnt/a}]}]}}]",
-       {"5:24: warning: this needs a second disk, but tbx gives each node only one, which Talos itself uses. Until you "
-        "attach another disk, no service starts on the node"}},
+       {"5:24: warning: this patch needs a second disk, but tbx gives each node only one. Remove the patch, or attach "
+        "a second disk in Hyper-V yourself: without it, no service starts on the node"}},
   });
 }
 
@@ -48,20 +48,20 @@ TEST(PatchPitfalls, AreTaintsAndLabelsThatNoWorkerMaySetOnItself) {
   };
   expect_problems({
       {workers + taints,
-       {"5:34: warning: Kubernetes does not let a worker change its own taints, and would refuse the worker's labels "
-        "with them: set taints in the pool instead"}},
+       {"5:34: warning: a kubelet may not change its own taints, so Kubernetes would reject the taints and labels of "
+        "this worker: move the taints from the patch to the pool's \"taints\" key"}},
       {workers + role,
-       {"5:47: warning: Kubernetes does not let a worker set node-role.kubernetes.io/db on itself, and would refuse "
-        "the worker's other labels with it: set labels in the pool instead"}},
+       {"5:47: warning: a kubelet may not set the label node-role.kubernetes.io/db, so Kubernetes would reject all "
+        "labels of this worker: move it from the patch to the pool's key labels"}},
       {labelled("node-restriction.kubernetes.io/zone"),
-       {"5:47: warning: Kubernetes does not let a worker set node-restriction.kubernetes.io/zone on itself, and would "
-        "refuse the worker's other labels with it: set labels in the pool instead"}},
+       {"5:47: warning: a kubelet may not set the label node-restriction.kubernetes.io/zone, so Kubernetes would "
+        "reject all labels of this worker: move it from the patch to the pool's key labels"}},
       {labelled("example.k8s.io/a"),
-       {"5:47: warning: Kubernetes does not let a worker set example.k8s.io/a on itself, and would refuse the worker's "
-        "other labels with it: set labels in the pool instead"}},
+       {"5:47: warning: a kubelet may not set the label example.k8s.io/a, so Kubernetes would reject all labels of "
+        "this worker: move it from the patch to the pool's key labels"}},
       {"workers: {}\npatches: [{machine: {nodeTaints: {a: NoExecute}}}]",
-       {"6:24: warning: Kubernetes does not let a worker change its own taints, and would refuse the worker's labels "
-        "with them: set taints in the pool instead"}},
+       {"6:24: warning: a kubelet may not change its own taints, so Kubernetes would reject the taints and labels of "
+        "this worker: move the taints from the patch to the pool's \"taints\" key"}},
       {"workers: {count: 0}\npatches: [{machine: {nodeTaints: {a: NoExecute}}}]", {}},
       {control_planes + taints, {}},
       {control_planes + role, {}},
@@ -80,7 +80,8 @@ TEST(PatchPitfalls, AreSettingsThatTalosRefusesOnANode) {
        {"5:37: error: \"a b\" can't be a key here: use letters, digits, \"-\", \"_\" and \".\", as in \"tier\" or "
         "\"example.org/tier\""}},
       {"patches: [{machine: {nodeLabels: {a: b c}}}]",
-       {"5:37: error: a label's value can have at most 63 letters and digits, with - _ . only between them"}},
+       {"5:37: error: a label's value can have at most 63 characters: letters and digits, with -, _ or . between "
+        "them"}},
       {"patches: [{machine: {nodeTaints: {a: db}}}]",
        {"5:37: error: a taint has to end in NoSchedule, PreferNoSchedule or NoExecute, like database:NoSchedule"}},
       {"patches: [{persist: false}]", {"5:14: error: Talos does not accept persist: false, so leave this key out"}},
@@ -89,7 +90,8 @@ TEST(PatchPitfalls, AreSettingsThatTalosRefusesOnANode) {
         "a talos.schematic that includes yours"}},
       {"patches: [{machine: {install: {extraKernelArgs: [a=b], grubUseUKICmdline: false}}}]", {}},
       {"patches: [{machine: {features: {hostDNS: {enabled: false}}}}]",
-       {"5:45: warning: from Talos 1.13 on, this also needs forwardKubeDNSToHost: false"}},
+       {"5:45: warning: from Talos 1.13 on, this setting also needs machine.features.hostDNS.forwardKubeDNSToHost: "
+        "false"}},
       {"workers: {patches: [{machine: {network: {interfaces: [{interface: eth1, vip: {ip: 10.0.0.5}}]}}}]}",
        {"5:75: error: Talos accepts this only on control planes: move it to controlPlane.patches"}},
       {"workers: {patches: [{machine: {features: {kubernetesTalosAPIAccess: {enabled: true}}}}]}",

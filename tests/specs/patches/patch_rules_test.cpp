@@ -19,11 +19,11 @@ void expect_problems(const std::vector<Case>& cases) {
 
 TEST(PatchRules, TakeSubnetsOnlyWhereTheyAreTheClustersOwn) {
   const std::string pods =
-      "error: the cluster file has a key of its own for podSubnets, which takes one IPv4 range. Remove it here, and "
-      "write network: {podSubnet: …} below spec";
+      "error: podSubnets can't be set in a patch. Remove it here, and set one IPv4 range with network: {podSubnet: …} "
+      "below spec";
   const std::string services =
-      "error: the cluster file has a key of its own for serviceSubnets, which takes one IPv4 range. Remove it here, "
-      "and write network: {serviceSubnet: …} below spec";
+      "error: serviceSubnets can't be set in a patch. Remove it here, and set one IPv4 range with network: "
+      "{serviceSubnet: …} below spec";
   expect_problems({
       {"patches: [{cluster: {network: {podSubnets: [10.244.0.0/16]}}}]", {}},
       {"patches: [{cluster: {network: {serviceSubnets: [10.96.0.0/12]}}}]", {}},
@@ -45,7 +45,8 @@ TEST(PatchRules, TakeSubnetsOnlyWhereTheyAreTheClustersOwn) {
 
 TEST(PatchRules, LeaveToTbxWhatItReachesNodesBy) {
   const std::string type =
-      "error: tbx sets the type of a node, depending on whether it is in controlPlane or workers: leave this out";
+      "error: tbx sets machine.type itself, depending on whether the node is in controlPlane or workers: remove it "
+      "from the patch";
   expect_problems({
       {"workers: {patches: [{machine: {type: worker}}]}", {}},
       {"controlPlane: {patches: [{machine: {type: controlplane}}]}", {}},
@@ -62,13 +63,14 @@ TEST(PatchRules, LeaveToTbxWhatItReachesNodesBy) {
       {"patches: [{kind: DHCPv4Config, name: eth1}]",
        {"5:14: error: a document with a kind also needs apiVersion: v1alpha1"}},
       {"patches: [{cluster: {id: a}}]",
-       {"5:24: error: tbx needs its own cluster ID to tell clusters apart: leave this out"}},
+       {"5:24: error: tbx sets the cluster's ID itself, to tell clusters apart: leave this out"}},
   });
 }
 
 TEST(PatchRules, DeleteOnlyWhatTalosCanDeleteAndTbxDoesNotNeed) {
   const std::string own =
-      "error: this part also holds settings of tbx, such as the node's address: delete only the keys that you added";
+      "error: this patch deletes a section in which tbx has settings of its own, such as the node's address: delete "
+      "only the keys that you added";
   expect_problems({
       {"patches: [{cluster: {apiServer: {admissionControl: {$patch: delete}}}}]", {}},
       {"patches: [{machine: {sysctls: {$patch: delete}}}]", {}},
@@ -82,8 +84,8 @@ TEST(PatchRules, DeleteOnlyWhatTalosCanDeleteAndTbxDoesNotNeed) {
       {"patches: [{machine: {network: {interfaces: [{deviceSelector: {driver: e1000}, $patch: delete}]}}}]",
        {"5:47: error: Talos can't tell which item to delete: add a key that identifies it, like interface: eth1"}},
       {"patches: [{machine: {network: {interfaces: [{interface: eth1, addresses: {$patch: delete}}]}}}]",
-       {"5:65: error: Talos can delete only whole items of a list, no keys within them: delete the item, and add it "
-        "again"}},
+       {"5:65: error: a patch can't delete a key inside a list item: delete the whole item, then add it again without "
+        "that key"}},
   });
 }
 
@@ -118,8 +120,8 @@ TEST(PatchRules, WarnOfOneAddressForSeveralNodes) {
   expect(two + "patches: [{machine: {kubelet: {extraArgs: {node-ip: 10.1.0.5}}}}]",
          {"6:46: " + warning(3, "10.1.0.5")});
   expect(two + cards + "interface: wg0, wireguard: {privateKey: a}}]}}}]",
-         {"6:76: warning: 3 nodes would share this key, and WireGuard would take them for a single peer: put the patch "
-          "into a pool with one node"});
+         {"6:76: warning: 3 nodes would share this private key, and WireGuard would take them for a single peer: put "
+          "the patch into a pool with one node"});
   expect("workers: [{name: a, count: 1, " + cards +
              "interface: eth1, addresses: [10.1.0.5/24]}]}}}]}, {name: b, count: 1}]",
          {});

@@ -71,13 +71,15 @@ TEST(KnownReleases, OfAListThatCantBeUsedAreToldWithTheirPlace) {
   };
   for (const Case& each : std::vector<Case>{
            {"v1.15.2\ntalos", "v1.16.0\ntalos", 1,
-            "the list under the key talos has no release of this minor version: add one"},
+            "this minor version of Talos is missing from the list under \"talos:\" in this file: add one of its "
+            "releases there"},
            {"defaultTalos", "default", 1, "defaultTalos is missing"},
-           {"v1.14.9", "1.14", 3, "write a whole version, like v1.13.12"},
+           {"v1.14.9", "1.14", 3, "write a full version, like v1.13.12"},
            {"latest: v1.14.9", "latest: v1.13.9", 3,
             "the list lacks Talos 1.14: add it, because an upgrade can't skip a minor release"},
            {"[v1.32, v1.37]", "v1.37", 3, "write the oldest and the newest Kubernetes release, like [v1.31, v1.36]"},
-           {"[v1.32, v1.37]", "[v1.37, v1.32]", 3, "write the oldest Kubernetes release first"},
+           {"[v1.32, v1.37]", "[v1.37, v1.32]", 3,
+            "this range of Kubernetes releases is reversed: write the older one first"},
            {"etcd: v3.7}", "etcd: new}", 3, "write a minor release, like v3.6"},
            {"[v1.38.1]", "[v1.38.1, v1.38.2]", 5, "Kubernetes 1.38 is listed twice"},
            {"[v1.38.1]", "v1.38.1", 5, "kubernetes has to be a list of versions"},

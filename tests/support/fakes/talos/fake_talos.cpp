@@ -116,7 +116,7 @@ FakeTalosNode* FakeTalos::node_at(const std::string& address) {
 
 Result<CommandOutput> FakeTalos::run(const ToolCall& call, std::stop_token stop) {
   if (stop.stop_requested()) {
-    return failure(ErrorKind::cancelled, command_line(call) + " was stopped before it began");
+    return failure(ErrorKind::cancelled, command_line(call) + " was cancelled before it started");
   }
   before_call(call);
   std::lock_guard lock(mutex_);

@@ -168,7 +168,7 @@ std::string StagedTalos::waited_for(const Op& op) {
   if (status || told.empty()) {
     return "";
   }
-  EXPECT_EQ(status.error(), (Error{ErrorKind::cancelled, "stopped while waiting: " + told.back(), ""}))
+  EXPECT_EQ(status.error(), (Error{ErrorKind::cancelled, "interrupted while waiting: " + told.back(), ""}))
       << status.error().message;
   return told.back();
 }
