@@ -12,6 +12,7 @@
 #include "tests/support/places.h"
 #include "tests/support/texts/doc_sections.h"
 #include "tests/support/texts/matches.h"
+#include "tests/support/texts/table.h"
 #include "tests/support/texts/text_of.h"
 
 namespace tbx::test {
@@ -96,6 +97,48 @@ std::vector<fs::path> pages() {
   std::vector<fs::path> all{root / "README.md", root / "CONTRIBUTING.md"};
   for (const auto& entry : fs::directory_iterator(root / "docs")) all.push_back(entry.path());
   return all;
+}
+
+/// The program's sources as one text, in which a string that goes on in the next line is whole again.
+std::string joined_sources() {
+  std::string all;
+  for (const char* folder : {"specs", "engine", "providers", "cli"}) {
+    for (const auto& entry : fs::recursive_directory_iterator(fs::path(source_root()) / folder)) {
+      if (!entry.is_regular_file() || entry.path().extension() == ".md") continue;
+      std::ifstream file(entry.path());
+      for (std::string line; std::getline(file >> std::ws, line);) {
+        const bool goes_on = all.ends_with('"') && line.starts_with('"');
+        if (goes_on) all.pop_back();
+        all += goes_on ? line.substr(1) : "\n" + line;
+      }
+    }
+  }
+  return all;
+}
+
+// A reworded message has to be reworded in these tables, too: people search the first for what they see, and the
+// stories of the second take too long to run each time.
+TEST(Docs, QuoteOnlyMessagesThatTheProgramHas) {
+  const fs::path root = source_root();
+  std::vector<std::string> quotes;
+  for (const auto& row : rows_of_table(root / "docs/troubleshooting.md")) {
+    const bool is_of_talos = row.front().starts_with("`NOTE: ");
+    for (const std::string& quote : matches_in(row.front(), "`([^`]*)`")) {
+      if (!is_of_talos) quotes.push_back(quote);
+    }
+  }
+  for (const auto& row : rows_of_table(root / "tests/scenarios/host/host_failures.md")) {
+    const bool has_a_story = !row.at(1).empty();
+    if (has_a_story) quotes.push_back(row.at(5));
+  }
+  ASSERT_GT(quotes.size(), 50U);
+  const std::string sources = joined_sources();
+  for (const std::string& quote : quotes) {
+    // Names and numbers are filled in, so only runs of plain words are compared.
+    for (const std::string& words : matches_in(quote, R"((?:^| )([a-z']+(?: [a-z']+){2,})(?![\w-]))")) {
+      EXPECT_NE(sources.find(words), std::string::npos) << "no message says: " << quote;
+    }
+  }
 }
 
 TEST(Docs, LinkOnlyToWhatIsThere) {
