@@ -78,7 +78,8 @@ bool miss(LastingTrouble& finding, News& news) {
   finding.worse_looks = 0;
   if (!finding.is_open) return true;
   if (-finding.looks < looks_to_close) return false;
-  news.closed.push_back({finding.thing, "is well again"});
+  // It may be healthy again, or gone from the file.
+  news.closed.push_back({finding.thing, "no longer needs your attention"});
   return true;
 }
 

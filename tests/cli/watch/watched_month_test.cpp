@@ -54,9 +54,10 @@ std::size_t resident_kibibytes() {
   return resident * 4;
 }
 
-/// "ha-cp-02 differs", "ha-cp-02 is well again", "Talos is silent", "Talos answers again"
+/// "ha-cp-02 differs", "ha-cp-02 no longer needs your attention", "Talos is silent", "Talos answers again"
 std::string as_told(const MessageThing& thing) {
-  if (thing.text == "is well again" || thing.text == "answers again") return thing.name + " " + thing.text;
+  if (thing.text == "no longer needs your attention" || thing.text == "answers again")
+    return thing.name + " " + thing.text;
   return thing.name + (thing.text.starts_with("has not answered") ? " is silent" : " differs");
 }
 
@@ -124,7 +125,7 @@ class WatchedMonth : public CommandTest {
     } else {
       world(planted.undone_by);
     }
-    hear(4, {planted.thing + " is well again"});
+    hear(4, {planted.thing + " no longer needs your attention"});
     ++drifts_;
   }
 
@@ -188,7 +189,7 @@ class EventfulMonth : public WatchedMonth {
     hear(2, {"traefik differs"});
     hear_nothing(looks_of_an_hour);
     world("autoscale traefik 3");
-    hear(2, {"traefik is well again"});
+    hear(2, {"traefik no longer needs your attention"});
     is_autoscaling_ = true;
     ++drifts_;
   }
