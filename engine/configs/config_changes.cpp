@@ -29,8 +29,12 @@ bool mean_the_same(const std::string& path, const std::string& left, const std::
   if (left == right) {
     return true;
   }
-  const nlohmann::json one = as_talos_writes(path, nlohmann::json::parse(left));
-  const nlohmann::json other = as_talos_writes(path, nlohmann::json::parse(right));
+  // Here null says that the leaf is absent. In a patch it would be the empty value of a label.
+  const auto as_written = [&](const std::string& text) {
+    return text == json_null() ? nlohmann::json() : as_talos_writes(path, nlohmann::json::parse(text));
+  };
+  const nlohmann::json one = as_written(left);
+  const nlohmann::json other = as_written(right);
   return is_same_as_known(one, other) || (is_as_if_absent(path, one) && is_as_if_absent(path, other));
 }
 

@@ -196,5 +196,19 @@ TEST(ConfigMerge, SeesADeletionInTheDefaultsOfALivingNode) {
   EXPECT_EQ(wanted_of(after, after.nodes.back()), wanted_of(before, before.nodes.back())) << "workers have none";
 }
 
+TEST(ConfigMerge, TellsAnEmptyLabelFromOneThatIsAbsent) {
+  const auto changes_by = [](const std::string& patch) {
+    const ClusterSpec before = spec_with("");
+    const ClusterSpec after = spec_with("patches: [{machine: " + patch + "}]");
+    return differences(Role::control_plane, wanted_of(before, before.nodes.front()),
+                       wanted_of(after, after.nodes.front()));
+  };
+  EXPECT_EQ(changes_by("{nodeLabels: {fast: ''}}"), Lines{R"(machine.nodeLabels.fast: null -> "")"});
+  EXPECT_EQ(changes_by("{nodeAnnotations: {seen: }}"), Lines{R"(machine.nodeAnnotations.seen: null -> "")"});
+  const std::string label = "node.kubernetes.io/exclude-from-external-load-balancers";
+  EXPECT_EQ(changes_by("{nodeLabels: {" + label + ": {$patch: delete}}}"),
+            Lines{"machine.nodeLabels." + label + R"(: "" -> null)"});
+}
+
 }  // namespace
 }  // namespace tbx::test
