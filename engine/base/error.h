@@ -22,6 +22,9 @@ struct Error {
   ErrorKind kind = ErrorKind::rejected;
   std::string message;  ///< one sentence, naming the thing it is about
   std::string detail;   ///< what the tool printed, secrets removed; may be empty
+  /// The change disturbed the cluster, failed, and was rolled back. Another try would disturb the cluster again, so the
+  /// apply ends after this round.
+  bool was_rolled_back = false;
   bool operator==(const Error&) const = default;
 };
 
@@ -31,6 +34,10 @@ using Status = Result<void>;
 
 inline tl::unexpected<Error> failure(ErrorKind kind, std::string message, std::string detail = {}) {
   return tl::unexpected<Error>(Error{kind, std::move(message), std::move(detail)});
+}
+
+inline Error rolled_back(std::string message, std::string detail) {
+  return {ErrorKind::rejected, std::move(message), std::move(detail), true};
 }
 
 /// Whether the same call may simply be made again. Never so after outcome_unknown.

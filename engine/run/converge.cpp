@@ -123,6 +123,9 @@ class Convergence {
     if (was_interrupted_) {
       return Progress::some;
     }
+    if (std::ranges::any_of(result_.errors, [](const NamedError& each) { return each.error.was_rolled_back; })) {
+      return Progress::none;
+    }
     if (!same_actions(plan, result_.plan)) {
       idle_rounds_ = 0;
       return Progress::some;

@@ -51,10 +51,10 @@ Status await_there(const HostWork& work, const ConnectNodes& op, std::map<std::s
     if (nodes.empty()) return it_is_so();
     const std::string silent = fmt::format("{} at {}", nodes.begin()->second, nodes.begin()->first);
     if (std::chrono::steady_clock::now() < end) return not_yet(fmt::format("waiting for an answer from {}", silent));
-    return never({ErrorKind::rejected,
-                  fmt::format("this computer did not reach {} on the switch {}, so all nodes are back on the switch {}",
-                              silent, op.switch_name, work.context.spec.hyperv.switch_name),
-                  ""});
+    return never(rolled_back(
+        fmt::format("this computer did not reach {} on the switch {}, so all nodes are back on the switch {}", silent,
+                    op.switch_name, work.context.spec.hyperv.switch_name),
+        "Check that no VPN or firewall blocks this address, or set network.ownSwitch to false."));
   });
 }
 

@@ -144,11 +144,11 @@ Waiting upgraded(const TalosWork& work, const UpgradeTalos& op, const NodeReach&
     return not_yet(version.error().message);
   }
   if (*version != op.version) {
-    return never({ErrorKind::rejected,
-                  fmt::format("{} restarted with Talos {} instead of {}: the new release did not start, so Talos went "
-                              "back to the old one. Apply again, or choose another release",
-                              op.target, *version, op.version),
-                  "To find the cause, see `talosctl dmesg` and the VM's console."});
+    return never(rolled_back(
+        fmt::format("{} restarted with Talos {} instead of {}: the new release did not start, so Talos went "
+                    "back to the old one. Apply again, or choose another release",
+                    op.target, *version, op.version),
+        "To find the cause, see `talosctl dmesg` and the VM's console."));
   }
   return it_is_so();
 }

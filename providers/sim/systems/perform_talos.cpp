@@ -216,7 +216,7 @@ Status effect(LiveWorld& live, const UpgradeTalos& op, const Setting& setting) {
   if (hangs_at_stop(live.world, machine)) {
     const std::string message = fmt::format("{} went back to Talos {}", op.target, installed.version);
     reboot(live, *key);
-    return failure(ErrorKind::rejected, message, "teardownLifecycle failed: context deadline exceeded");
+    return tl::unexpected(rolled_back(message, "teardownLifecycle failed: context deadline exceeded"));
   }
   Installed& changed = change_disk(live, machine.disk).installed;
   changed.version = op.version;

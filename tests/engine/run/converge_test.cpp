@@ -163,6 +163,17 @@ TEST_F(Converge, EndsWithTheErrorsWhenAFailedActionMakesNoProgress) {
   EXPECT_EQ(result.errors[0].error.message, "no memory left");
 }
 
+TEST_F(Converge, DoesNotRepeatAChangeThatWasRolledBackThoughOtherActionsMadeProgress) {
+  answers = [](const std::string& target, int) -> Status {
+    if (target == "a") return tl::unexpected(rolled_back("a went back to its old release", ""));
+    return {};
+  };
+  ConvergeResult result = run();
+  EXPECT_EQ(result.exit_code, ExitCode::failed);
+  EXPECT_EQ(result.rounds, 1);
+  EXPECT_EQ(world.running, (std::set<std::string>{"b"}));
+}
+
 TEST_F(Converge, LooksAgainAfterAnUnknownOutcome) {
   has_effect_anyway = true;
   answers = [](const std::string&, int) -> Status { return failure(ErrorKind::outcome_unknown, "answer lost"); };

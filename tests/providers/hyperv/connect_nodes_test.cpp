@@ -64,6 +64,12 @@ TEST_F(ConnectingNodes, ConnectsAllAsBeforeWhereTheHostDoesNotReachOne) {
                                  "back on the switch Default Switch"}));
 }
 
+TEST_F(ConnectingNodes, SaysThatItRolledBackSoThatTheApplyDoesNotTryAgain) {
+  const Status status = provider.apply(ConnectNodes{"lab", "tbx-lab", true}, {spec, found, [](const auto&) {}}, {});
+  ASSERT_FALSE(status);
+  EXPECT_TRUE(status.error().was_rolled_back);
+}
+
 TEST_F(ConnectingNodes, ExpectsNothingOfNodesThatWereSilentBefore) {
   where_talos_answers.clear();
   EXPECT_EQ(connect(true), Done{"own"});

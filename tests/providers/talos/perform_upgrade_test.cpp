@@ -84,10 +84,9 @@ TEST(PerformTalosUpgrade, TellsThatTheMachineWentBackToItsOldRelease) {
   Status status = stage.apply(upgrade);
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error(),
-            (Error{ErrorKind::rejected,
-                   "demo-cp-03 restarted with Talos v1.12.4 instead of v1.12.7: the new release did not start, so "
-                   "Talos went back to the old one. Apply again, or choose another release",
-                   "To find the cause, see `talosctl dmesg` and the VM's console."}));
+            rolled_back("demo-cp-03 restarted with Talos v1.12.4 instead of v1.12.7: the new release did not start, so "
+                        "Talos went back to the old one. Apply again, or choose another release",
+                        "To find the cause, see `talosctl dmesg` and the VM's console."));
 }
 
 TEST(PerformTalosUpgrade, TellsWhyTalosDoesNotBegin) {
