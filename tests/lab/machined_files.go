@@ -45,7 +45,7 @@ func (m *machined) Memory(context.Context, *emptypb.Empty) (*machine.MemoryRespo
 
 // Disks is how `reset --wait` asks a machine in maintenance whether it is there again.
 func (m *machined) Disks(context.Context, *emptypb.Empty) (*storage.DisksResponse, error) {
-	disk := &storage.Disk{Size: 40 << 30, Model: "Virtual Disk", DeviceName: "/dev/sda", Type: storage.Disk_HDD, SystemDisk: m.boot.config != nil}
+	disk := &storage.Disk{Size: m.node.diskSize(), Model: "Virtual Disk", DeviceName: "/dev/sda", Type: storage.Disk_HDD, SystemDisk: m.boot.config != nil}
 	return &storage.DisksResponse{Messages: []*storage.Disks{{Disks: []*storage.Disk{disk}}}}, nil
 }
 

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"cmp"
 	"log"
 	"net/netip"
 	"slices"
@@ -304,6 +305,9 @@ func (n *Node) answersTo(name string) bool {
 	}
 	return false
 }
+
+// diskSize is in bytes. A simulated world does not tell it.
+func (n *Node) diskSize() uint64 { return uint64(cmp.Or(n.machine.DiskSize, 40<<30)) }
 
 func (n *Node) configured() bool { return n.boot != nil && n.boot.config != nil }
 

@@ -2,6 +2,7 @@
 package main
 
 import (
+	"fmt"
 	"log"
 	"net/netip"
 	"slices"
@@ -63,7 +64,8 @@ func (n *Node) machineResources() []resource.Resource {
 	all := []resource.Resource{status, system, version, platform, security, clock}
 	if n.disk != nil {
 		disk := block.NewDisk(block.NamespaceName, "sda")
-		*disk.TypedSpec() = block.DiskSpec{DevPath: "/dev/sda", Size: 40 << 30, PrettySize: "43 GB", IOSize: 4096, SectorSize: 512,
+		*disk.TypedSpec() = block.DiskSpec{DevPath: "/dev/sda", Size: n.diskSize(), PrettySize: fmt.Sprintf("%.0f GB", float64(n.diskSize())/1e9),
+			IOSize: 4096, SectorSize: 512,
 			Model: "Virtual Disk", Transport: "scsi"}
 		all = append(all, disk)
 	}

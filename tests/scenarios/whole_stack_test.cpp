@@ -63,6 +63,26 @@ TEST_F(WholeStackExample, SandboxOnItsOwnSwitchAnswersWithoutTbxWhenTheHostHasRe
   destroy();
 }
 
+TEST_F(WholeStackExample, SandboxMovesToItsOwnSwitchAndBackWhileItRuns) {
+  serve_on_loopback("10.77.5.0/24");
+  for (const std::string own_switch : {"false", "true", "false"}) {
+    use(replaced(std::string(embedded_example("sandbox")), "\nspec:\n",
+                 "\nspec:\n  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: " + own_switch + "}\n"));
+    converge();
+    open_dashboards("talos.local", {"grafana", "traefik"});
+  }
+}
+
+TEST_F(WholeStackExample, HaSleepsThroughARestartOfTheHostAndWakesWithItsDashboards) {
+  use_example("ha");
+  converge();
+  tbx(0, "stop cluster.yaml --yes");
+  host().control({"reboot-host"});
+  tbx(0, "drift cluster.yaml");
+  tbx(0, "start cluster.yaml");
+  open_dashboards("ha.local", {"grafana", "traefik"});
+}
+
 TEST_F(WholeStackExample, SandboxGrowsByAWorkerAndShrinksAgain) {
   use_example("sandbox");
   converge();

@@ -4,6 +4,7 @@ package host
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -146,19 +147,23 @@ func (h *StateFile) machine(m hostMachine, address string) Machine {
 	if strings.HasPrefix(m.State, "Paused") {
 		machine.Power = "paused"
 	}
-	if len(m.Nics) > 0 {
-		machine.Unplugged = m.Nics[0].Unplugged
-		machine.MAC = withColons(m.Nics[0].MAC)
+	for i, nic := range m.Nics[:min(len(m.Nics), len(machine.Cards))] {
+		machine.Cards[i] = Card{withColons(nic.MAC), nic.Switch, nic.Unplugged}
 	}
-	if len(m.Nics) > 1 {
-		machine.OwnCard = Card{withColons(m.Nics[1].MAC), m.Nics[1].Switch}
+	var mark struct {
+		Image  string
+		OwnMAC string `json:"own_mac"`
 	}
-	var mark struct{ Image string }
 	_ = json.Unmarshal([]byte(m.Notes), &mark)
+	machine.MAC, machine.OwnCard = machine.Cards[0].MAC, machine.Cards[1]
+	if len(m.Nics) > 1 && mark.OwnMAC == machine.MAC { // it got its second card later, and that one asks DHCP now
+		machine.MAC, machine.OwnCard = machine.Cards[1].MAC, machine.Cards[0]
+	}
 	machine.Image = mark.Image
 	for _, drive := range m.Drives {
 		if drive.Kind == "disk" && machine.Disk == "" {
-			machine.Disk, machine.DiskFile = h.diskIdentifier(drive.Path), h.local(drive.Path)
+			machine.Disk, machine.DiskSize = h.disk(drive.Path)
+			machine.DiskFile = h.local(drive.Path)
 		}
 		if drive.Kind == "dvd" && drive.Path != "" {
 			machine.Medium = h.local(drive.Path)
@@ -175,37 +180,40 @@ func (h *StateFile) local(path string) string {
 	return filepath.Join(h.Drives, strings.ReplaceAll(strings.Replace(path, ":", "", 1), `\`, "/"))
 }
 
-// diskIdentifier is that of the disk itself; behind a checkpoint that of the disk below.
-func (h *StateFile) diskIdentifier(path string) string {
+// disk gives the identifier and the size of the disk itself; behind a checkpoint those of the disk below.
+func (h *StateFile) disk(path string) (identifier string, size int64) {
 	for path != "" {
-		if identifier := realDiskIdentifier(h.local(path)); identifier != "" {
-			return identifier
+		if identifier, size := realDisk(h.local(path)); identifier != "" {
+			return identifier, size
 		}
-		var disk struct{ Identifier, Parent string }
+		var disk struct {
+			Identifier, Parent string
+			Size               int64
+		}
 		if err := store.Load(h.local(path), &disk); err != nil || disk.Parent == "" {
-			return disk.Identifier
+			return disk.Identifier, disk.Size
 		}
 		path = disk.Parent
 	}
-	return ""
+	return "", 0
 }
 
-// realDiskIdentifier is that of a virtual disk as tbx writes it, which lies where providers/vhdx_places.h says; "" for
-// one that is only pretended.
-func realDiskIdentifier(path string) string {
+// realDisk reads a virtual disk as tbx writes it, at the places that providers/vhdx_places.h names. A disk that is only
+// pretended has no identifier there.
+func realDisk(path string) (identifier string, size int64) {
 	file, err := os.Open(path)
 	if err != nil {
-		return ""
+		return "", 0
 	}
 	defer file.Close()
-	start, identifier := make([]byte, 8), make([]byte, 16)
+	start, sizeAndID := make([]byte, 8), make([]byte, 8+16)
 	if _, err := file.ReadAt(start, 0); err != nil || string(start) != "vhdxfile" {
-		return ""
+		return "", 0
 	}
-	if _, err := file.ReadAt(identifier, 0x210010); err != nil {
-		return ""
+	if _, err := file.ReadAt(sizeAndID, 0x210008); err != nil {
+		return "", 0
 	}
-	return fmt.Sprintf("%x", identifier)
+	return fmt.Sprintf("%x", sizeAndID[8:]), int64(binary.LittleEndian.Uint64(sizeAndID))
 }
 
 func (h *StateFile) PowerOff(machine Machine) error {

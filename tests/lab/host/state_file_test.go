@@ -28,7 +28,7 @@ func hostFolder(t *testing.T, due int64) *StateFile {
 		check(t, os.WriteFile(path, []byte(text), 0o600))
 	}
 	write("drives/C/vm/a.avhdx", `{"identifier": "later", "parent": "C:\\vm\\a.vhdx"}`)
-	write("drives/C/vm/a.vhdx", `{"identifier": "first", "parent": ""}`)
+	write("drives/C/vm/a.vhdx", `{"identifier": "first", "parent": "", "size": 21474836480}`)
 	write("host.json", fmt.Sprintf(`{
 		"switches": [{"hostIp": "127.16.0.1", "prefix": 20, "ifIndex": 39}, {"id": "9abc", "hostIp": "10.77.5.1", "prefix": 24}],
 		"leases": [{"machine": "1234", "ip": "127.16.0.7"}],
@@ -46,10 +46,11 @@ func TestAMachineOfAHostIsOneOfTheLabWhenItRuns(t *testing.T) {
 		t.Fatalf("%v %v", world, err)
 	}
 	medium := filepath.Join(host.Drives, "C", "iso", "v1.12.4-amd64.iso")
+	second := Card{MAC: "00:15:5d:aa:bb:02", Switch: "9abc"}
 	want := Machine{Name: "a", ID: "1234", UUID: "5678", MAC: "00:15:5d:aa:bb:01", Power: "running", BootID: fmt.Sprint(before),
 		Address: "127.16.0.7", Disk: "first", Image: "v1.12.4-amd64", Medium: medium,
-		VM: VM{Processors: 2, Memory: 4 << 30, DiskFile: filepath.Join(host.Drives, "C", "vm", "a.avhdx"),
-			OwnCard: Card{"00:15:5d:aa:bb:02", "9abc"}}}
+		VM: VM{Processors: 2, Memory: 4 << 30, DiskSize: 20 << 30, DiskFile: filepath.Join(host.Drives, "C", "vm", "a.avhdx"),
+			Cards: [2]Card{{MAC: "00:15:5d:aa:bb:01"}, second}, OwnCard: second}}
 	if world.Machines[0] != want {
 		t.Errorf("got %+v\nwant %+v", world.Machines[0], want)
 	}

@@ -58,15 +58,20 @@ type Machine struct {
 // VM is what a real guest needs besides; of a stand-in host alone.
 type VM struct {
 	Processors    int
-	Memory        int64  // bytes
-	DiskFile      string // on this machine
-	ShutdownAsked int64  // when the host last asked the guest to shut down
-	Unplugged     int    // how often its first network card was disconnected
-	OwnCard       Card   // the second one, if it has one
+	Memory        int64   // bytes
+	DiskSize      int64   // bytes; 0: not known
+	DiskFile      string  // on this machine
+	ShutdownAsked int64   // when the host last asked the guest to shut down
+	Cards         [2]Card // in the order in which the VM got them; most VMs have one
+	OwnCard       Card    // the one for the cluster's own switch, if it has two
 }
 
-// Card is a network card on a switch of a cluster's own.
-type Card struct{ MAC, Switch string }
+// Card is a network card.
+type Card struct {
+	MAC       string
+	Switch    string // its ID; empty: none
+	Unplugged int    // how often it was disconnected
+}
 
 // Hides tells whether a system is to accept connections and never speak.
 func (w *World) Hides(system string) bool {

@@ -79,6 +79,16 @@ void watch(const std::string& tool) {
   ::setenv(variable.c_str(), script.c_str(), 1);
 }
 
+/// Of the working folder. Sockets can't be copied, and links lead back into the sources.
+void copy_files_to(const fs::path& folder) {
+  std::error_code ignored;  // programs of the story may still delete files
+  for (const auto& entry : fs::recursive_directory_iterator(".", ignored)) {
+    if (entry.is_symlink() || !entry.is_regular_file()) continue;
+    fs::create_directories(folder / entry.path().parent_path(), ignored);
+    fs::copy_file(entry.path(), folder / entry.path(), ignored);
+  }
+}
+
 }  // namespace
 
 bool Lab::is_asked_for() { return !lab_programs().empty(); }
@@ -106,7 +116,7 @@ Lab::~Lab() {
     EXPECT_EQ(text_of("lab/state/anomalies.json"), "") << "what no healthy cluster sees";
   }
   if (testing::Test::HasFailure() && std::getenv("TBX_LAB_KEEP") != nullptr) {
-    fs::copy(".", std::getenv("TBX_LAB_KEEP"), fs::copy_options::recursive | fs::copy_options::skip_symlinks);
+    copy_files_to(std::getenv("TBX_LAB_KEEP"));
   }
 }
 

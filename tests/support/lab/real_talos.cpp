@@ -147,8 +147,8 @@ void RealTalos::converge_in_time() {
     const auto applied = LocalTools().run({.tool = "under-test",
                                            .arguments = {"apply", "cluster.yaml", "--yes"},
                                            .deadline_seconds = longest_apply_seconds});
+    std::cout << (applied ? applied->err : applied.error().message) << std::endl;
     if (applied && applied->exit_code == 0) break;
-    std::cout << (applied ? applied->err : applied.error().message) << "\n";
   }
   tbx(0, "plan cluster.yaml --detailed-exitcode");
 }

@@ -23,6 +23,9 @@ const (
 	firmwareVariables = "/usr/share/OVMF/OVMF_VARS_4M.fd"
 )
 
+// freeSlot is the PCI slot for a network card that is added while the VM runs.
+const freeSlot = "spare"
+
 type machines struct {
 	options     Options
 	source      *host.StateFile
@@ -61,16 +64,12 @@ func (m *machines) follow(wanted []host.Machine) {
 		if next.ShutdownAsked != now.ShutdownAsked {
 			now.say("system_powerdown", map[string]any{})
 		}
-		if next.Unplugged != now.Unplugged {
-			// As Hyper-V does it: without a link for as long as it takes Linux to notice.
-			now.say("set_link", map[string]any{"name": "card", "up": false})
-			time.Sleep(2 * time.Second)
-			now.say("set_link", map[string]any{"name": "card", "up": true})
+		if err := m.followCards(now, next); err != nil {
+			log.Printf("%s: %v", next.Name, err)
 		}
 		if next.Medium != now.Medium {
 			now.say("eject", map[string]any{"id": "dvd", "force": true})
 		}
-		next.OwnCard = now.OwnCard // a card that is added waits for the next start
 		now.Machine = next
 	}
 	for id, now := range m.running {
@@ -78,6 +77,36 @@ func (m *machines) follow(wanted []host.Machine) {
 			m.stop(now)
 		}
 	}
+}
+
+// followCards adds network cards to a VM that runs, and connects them to other switches.
+func (m *machines) followCards(now *machine, next host.Machine) error {
+	for slot, card := range next.Cards {
+		if card == now.Cards[slot] {
+			continue
+		}
+		id := cardOf(card.MAC)
+		if now.Cards[slot].MAC == "" {
+			if err := m.makeCard(next, card); err != nil {
+				return err
+			}
+			now.say("netdev_add", map[string]any{"type": "tap", "id": "net-" + id, "ifname": id, "script": "no", "downscript": "no"})
+			now.say("device_add", map[string]any{"driver": "virtio-net-pci", "id": id, "netdev": "net-" + id, "romfile": "", "mac": card.MAC,
+				"bus": freeSlot})
+			continue
+		}
+		// As Hyper-V does it: without a link for as long as it takes Linux to notice.
+		now.say("set_link", map[string]any{"name": id, "up": false})
+		m.programs.cutEtcd(now.ID)
+		if err := m.network.connect(id, card.Switch); err != nil {
+			return err
+		}
+		if card.Switch != "" {
+			time.Sleep(2 * time.Second)
+			now.say("set_link", map[string]any{"name": id, "up": true})
+		}
+	}
+	return nil
 }
 
 // notice tells the host of those that switched themselves off.
@@ -96,14 +125,6 @@ func (m *machines) notice() {
 }
 
 func (m *machines) start(next host.Machine) error {
-	if err := plugIn(next.MAC, bridge); err != nil {
-		return err
-	}
-	if own := next.OwnCard; own.MAC != "" {
-		if err := plugIn(own.MAC, bridgeOf(own.Switch)); err != nil {
-			return err
-		}
-	}
 	file := func(ending string) string { return filepath.Join(m.options.State, next.Name+ending) }
 	variables := file(".firmware")
 	if !exists(variables) {
@@ -122,9 +143,17 @@ func (m *machines) start(next host.Machine) error {
 		"-device", "virtio-rng-pci", "-display", "none", "-chardev", "file,id=console,append=on,path=" + file(".console"), "-serial", "chardev:console",
 		"-qmp", "unix:" + file(".monitor") + ",server,nowait",
 	}
-	arguments = append(arguments, card("card", next.MAC)...)
-	if next.OwnCard.MAC != "" {
-		arguments = append(arguments, card("own", next.OwnCard.MAC)...)
+	for _, card := range next.Cards {
+		if card.MAC == "" {
+			arguments = append(arguments, "-device", "pcie-root-port,chassis=1,id="+freeSlot)
+			break
+		}
+		if err := m.makeCard(next, card); err != nil {
+			return err
+		}
+		id := cardOf(card.MAC)
+		arguments = append(arguments, "-netdev", "tap,id=net-"+id+",script=no,downscript=no,ifname="+id,
+			"-device", "virtio-net-pci,id="+id+",netdev=net-"+id+",romfile=,mac="+card.MAC)
 	}
 	arguments = append(arguments, processor(m.accelerated)...)
 	if next.Medium != "" {
@@ -148,17 +177,13 @@ func (m *machines) start(next host.Machine) error {
 	return nil
 }
 
-// plugIn makes the host's end of a network card, on a bridge.
-func plugIn(mac, bridge string) error {
-	if err := ip("tuntap add " + cardOf(mac) + " mode tap"); err != nil {
+// makeCard makes the host's end of a network card, on the bridge of its switch.
+func (m *machines) makeCard(of host.Machine, card host.Card) error {
+	m.programs.know(card.MAC, of.ID)
+	if err := ip("tuntap add " + cardOf(card.MAC) + " mode tap"); err != nil {
 		return err
 	}
-	return ip("link set " + cardOf(mac) + " master " + bridge + " up")
-}
-
-func card(id, mac string) []string {
-	return []string{"-netdev", "tap,id=net-" + id + ",script=no,downscript=no,ifname=" + cardOf(mac),
-		"-device", "virtio-net-pci,id=" + id + ",netdev=net-" + id + ",romfile=,mac=" + mac}
+	return m.network.connect(cardOf(card.MAC), card.Switch)
 }
 
 func processor(accelerated bool) []string {
@@ -176,13 +201,13 @@ func (m *machines) stop(now *machine) {
 }
 
 func (m *machines) forget(now *machine) {
-	m.programs.stop(now.MAC)
+	m.programs.stop(now.ID)
 	delete(m.running, now.ID)
-	for _, mac := range []string{now.MAC, now.OwnCard.MAC} {
-		if mac == "" {
+	for _, card := range now.Cards {
+		if card.MAC == "" {
 			continue
 		}
-		if err := ip("link delete " + cardOf(mac)); err != nil {
+		if err := ip("link delete " + cardOf(card.MAC)); err != nil {
 			log.Print(err)
 		}
 	}

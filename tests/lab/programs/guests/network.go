@@ -164,6 +164,17 @@ func (n *network) followOwn(switches []host.Switch) error {
 	return nil
 }
 
+// connect puts the host's end of a network card on the bridge of a switch, or on none.
+func (n *network) connect(card, switchID string) error {
+	place := "master " + bridge
+	if _, isOwn := n.own[switchID]; isOwn {
+		place = "master " + bridgeOf(switchID)
+	} else if switchID == "" {
+		place = "nomaster"
+	}
+	return ip("link set " + card + " " + place + " up")
+}
+
 func (n *network) stopDHCP() {
 	if n.dhcp != nil {
 		_ = n.dhcp.Process.Kill()

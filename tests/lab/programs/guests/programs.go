@@ -25,8 +25,9 @@ type programs struct {
 	network *network
 
 	mu      sync.Mutex
-	running map[string]*program // by MAC and name
-	etcd    map[string]*etcdWay // by MAC
+	guests  map[string]string   // the ID of each network card's VM, by MAC
+	running map[string]*program // by the VM's ID and the program's name
+	etcd    map[string]*etcdWay // by the VM's ID
 }
 
 type program struct {
@@ -40,10 +41,12 @@ type program struct {
 type etcdWay struct {
 	port    int
 	offered chan net.Conn
+	open    sync.Map // all of the guest's connections, offered or in use
 }
 
 func newPrograms(options Options, network *network) *programs {
-	return &programs{options: options, network: network, running: map[string]*program{}, etcd: map[string]*etcdWay{}}
+	return &programs{options: options, network: network, guests: map[string]string{}, running: map[string]*program{},
+		etcd: map[string]*etcdWay{}}
 }
 
 func (p *programs) serve() error {
@@ -64,6 +67,7 @@ func (p *programs) serve() error {
 				return
 			}
 			if way, err := p.wayToEtcd(p.asker(connection.RemoteAddr().String())); err == nil {
+				way.open.Store(connection, nil)
 				go func() { way.offered <- connection }()
 			}
 		}
@@ -71,9 +75,19 @@ func (p *programs) serve() error {
 	return nil
 }
 
+// know notes to which VM a network card belongs.
+func (p *programs) know(mac, guest string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.guests[mac] = guest
+}
+
+// asker is the ID of the VM that has this address, whichever of its cards it uses.
 func (p *programs) asker(address string) string {
 	ip, _, _ := net.SplitHostPort(address)
-	return p.network.macOf(ip)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.guests[p.network.macOf(ip)]
 }
 
 // ServeHTTP starts a program anew with the arguments and files of the guest, and says at which port of this machine it listens. With
@@ -94,26 +108,26 @@ func (p *programs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(map[string]int{"port": port})
 }
 
-func (p *programs) start(mac, name, release string, arguments []string, files io.Reader) (int, error) {
-	if mac == "" || filepath.Base(name) != name {
+func (p *programs) start(guest, name, release string, arguments []string, files io.Reader) (int, error) {
+	if guest == "" || filepath.Base(name) != name {
 		return 0, errors.New("nobody here knows who asks, or for what")
 	}
-	way, err := p.wayToEtcd(mac)
+	way, err := p.wayToEtcd(guest)
 	if err != nil {
 		return 0, err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.end(mac + name)
+	p.end(guest + name)
 	port, err := freePort()
 	if err != nil {
 		return 0, err
 	}
 	api := port
-	if server := p.running[mac+"kube-apiserver"]; server != nil {
+	if server := p.running[guest+"kube-apiserver"]; server != nil {
 		api = server.port
 	}
-	folder := filepath.Join(p.options.State, strings.ReplaceAll(mac, ":", ""), name)
+	folder := filepath.Join(p.options.State, guest, name)
 	moved := func(text string) string { return here(text, folder, api, way.port) }
 	if err := unpack(files, folder, moved); err != nil {
 		return 0, err
@@ -141,8 +155,8 @@ func (p *programs) start(mac, name, release string, arguments []string, files io
 		return 0, err
 	}
 	go func() { _ = process.Wait() }()
-	p.running[mac+name] = &program{process, port, folder, moved}
-	log.Printf("%s runs beside %s", name, mac)
+	p.running[guest+name] = &program{process, port, folder, moved}
+	log.Printf("%s runs beside %s", name, guest)
 	return port, nil
 }
 
@@ -204,28 +218,38 @@ func (p *programs) end(key string) {
 }
 
 // stop ends all programs of a machine that is off.
-func (p *programs) stop(mac string) {
+func (p *programs) stop(guest string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for key := range p.running {
-		if strings.HasPrefix(key, mac) {
+		if strings.HasPrefix(key, guest) {
 			p.end(key)
 		}
 	}
 }
 
-func (p *programs) wayToEtcd(mac string) (*etcdWay, error) {
+// cutEtcd closes the connections to the etcd of a guest that loses an address. TCP would need minutes to notice, and a real
+// API server, which reaches etcd on its own machine, would not be affected at all.
+func (p *programs) cutEtcd(guest string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if way := p.etcd[mac]; way != nil {
+	if way := p.etcd[guest]; way != nil {
+		way.open.Range(func(connection, _ any) bool { _ = connection.(net.Conn).Close(); return true })
+	}
+}
+
+func (p *programs) wayToEtcd(guest string) (*etcdWay, error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if way := p.etcd[guest]; way != nil {
 		return way, nil
 	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
-	way := &etcdWay{listener.Addr().(*net.TCPAddr).Port, make(chan net.Conn)}
-	p.etcd[mac] = way
+	way := &etcdWay{port: listener.Addr().(*net.TCPAddr).Port, offered: make(chan net.Conn)}
+	p.etcd[guest] = way
 	go func() {
 		for {
 			client, err := listener.Accept()
@@ -243,6 +267,7 @@ func (w *etcdWay) lead(client net.Conn) {
 	defer client.Close()
 	select {
 	case guest := <-w.offered:
+		defer w.open.Delete(guest)
 		defer guest.Close()
 		if _, err := guest.Write([]byte{1}); err != nil {
 			return
