@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/adopt/found_cluster.h"
+#include "engine/adopt/own_settings.h"
 #include "engine/facts/observed.h"
 #include "engine/plan/plan.h"
 #include "engine/rules/asked.h"
@@ -31,11 +32,11 @@ std::vector<int> numbers_by_tbx(const FoundCluster& cluster, Role role);
 bool is_named_like_a_node(const std::string& cluster, const std::string& machine);
 
 /// It begins with `protect: true`, names the versions that run, and holds no secret.
-std::string file_of(const FoundCluster& cluster);
+std::string file_of(const FoundCluster& cluster, const SharedSettings& settings = {});
 
-/// Of the file: the network that somebody installed in place of Talos' own, as a patch, or the remark that it is Talos'
-/// own. Without the patch tbx would have Talos bring Flannel back.
-std::string network_patch(const FoundCluster& cluster);
+/// Of the file: the network that somebody installed in place of Talos' own, as a patch (null: none), or the remark that
+/// it is Talos' own. Without the patch tbx would have Talos bring Flannel back.
+nlohmann::json network_patch(const FoundCluster& cluster);
 std::string network_remark(const FoundCluster& cluster);
 /// Where the control planes disagree, the cluster may have two networks.
 std::optional<Refusal> why_not_keep_network(const FoundCluster& cluster);

@@ -1,5 +1,6 @@
 // The first plan of a found cluster, made by the planner itself from what a look would find after the adoption.
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 
@@ -73,22 +74,49 @@ void rename_member(const std::string& from, const std::string& to, EtcdState& et
   if (member != etcd.members.end()) member->node = to;
 }
 
-/// Settings of the running configs that the file doesn't have, and that the first apply would take away.
-std::optional<Refusal> lost_settings(const Plan& plan) {
-  std::set<std::string> lost;
+/// Settings of the running configs that the file doesn't have, and that the first apply would take away: for each path,
+/// the nodes that have it.
+std::map<std::string, std::vector<std::string>> lost_settings(const Plan& plan) {
+  std::map<std::string, std::vector<std::string>> lost;
   for (const Action& action : plan.actions) {
     const auto* op = std::get_if<ApplyConfig>(&action.op);
     if (op == nullptr) continue;
     for (const Change& change : action.changes) {
-      if (!op->config.contains(change.field)) lost.insert(fmt::format("{} of {}", change.field, op->target));
+      if (!op->config.contains(change.field)) lost[change.field].push_back(op->target);
     }
+  }
+  return lost;
+}
+
+std::optional<Refusal> why_settings_are_lost(const Plan& plan) {
+  std::vector<std::string> lost;
+  for (const auto& [path, nodes] : lost_settings(plan)) {
+    lost.push_back(fmt::format("{} of {}", path, fmt::join(nodes, " and ")));
   }
   if (lost.empty()) return std::nullopt;
   return Refusal{"settings",
-                 fmt::format("the running machine configs have settings that this file lacks, so an apply would remove "
-                             "them: {}. You can add settings to the file as patches if all control planes or all "
-                             "workers share them. Settings of a single node can't be added yet",
+                 fmt::format("an apply would remove these settings from the machine configs: {}. tbx writes a setting "
+                             "into the file only if it can't hold a secret, and all control planes or all workers "
+                             "share it. If the nodes can run without these settings for a while, remove them (talosctl "
+                             "edit machineconfig), run tbx adopt again, then add them to the file as patches",
                              fmt::join(lost, ", "))};
+}
+
+Adoption adoption_with(const SharedSettings& settings, const FoundCluster& cluster, const HostState& host) {
+  Adoption adoption{file_of(cluster, settings), why_not_adopt(cluster, host), std::nullopt};
+  const LoadedSpec loaded = load_cluster_spec(adoption.file, {"cluster.yaml"});
+  if (!loaded.spec) {
+    // Mostly an obstacle has told it in better words already.
+    const bool is_told = !adoption.obstacles.empty();
+    for (const Problem& problem : loaded.problems) {
+      if (!is_told && problem.severity == Problem::error) adoption.obstacles.push_back({"file", problem.message});
+    }
+    return adoption;
+  }
+  const ClusterSpec wanted = masked(*loaded.spec, nullptr);
+  adoption.first_plan = make_plan(wanted, as_if_adopted(cluster, host, wanted));
+  if (auto lost = why_settings_are_lost(*adoption.first_plan)) adoption.obstacles.push_back(*std::move(lost));
+  return adoption;
 }
 
 }  // namespace
@@ -131,20 +159,13 @@ Observed as_if_adopted(const FoundCluster& cluster, const HostState& host, const
 }
 
 Adoption adoption_of(const FoundCluster& cluster, const HostState& host) {
-  Adoption adoption{file_of(cluster), why_not_adopt(cluster, host), std::nullopt};
-  const LoadedSpec loaded = load_cluster_spec(adoption.file, {"cluster.yaml"});
-  if (!loaded.spec) {
-    // Mostly an obstacle has told it in better words already.
-    const bool is_told = !adoption.obstacles.empty();
-    for (const Problem& problem : loaded.problems) {
-      if (!is_told && problem.severity == Problem::error) adoption.obstacles.push_back({"file", problem.message});
-    }
-    return adoption;
-  }
-  const ClusterSpec wanted = masked(*loaded.spec, nullptr);
-  adoption.first_plan = make_plan(wanted, as_if_adopted(cluster, host, wanted));
-  if (auto lost = lost_settings(*adoption.first_plan)) adoption.obstacles.push_back(*std::move(lost));
-  return adoption;
+  // The plan of a file without patches shows which settings need one.
+  Adoption bare = adoption_with({}, cluster, host);
+  if (!bare.first_plan) return bare;
+  std::set<std::string> paths;
+  for (const auto& [path, nodes] : lost_settings(*bare.first_plan)) paths.insert(path);
+  if (paths.empty()) return bare;
+  return adoption_with(shared_settings(cluster, paths), cluster, host);
 }
 
 }  // namespace tbx

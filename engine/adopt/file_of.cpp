@@ -20,7 +20,22 @@ const FoundNode* first_of(const FoundCluster& cluster, Role role) {
   return node == cluster.nodes.end() ? nullptr : &*node;
 }
 
-std::string pool_text(const FoundCluster& cluster, Role role) {
+std::string patch_lines(const std::vector<nlohmann::json>& patches, std::string_view indent) {
+  std::string lines;
+  for (const nlohmann::json& patch : patches) lines += fmt::format("{}- {}\n", indent, patch_line(patch));
+  return lines;
+}
+
+std::string patches_text(const FoundCluster& cluster, const SharedSettings& settings) {
+  std::string lines = patch_lines(settings.of_all, "    ");
+  if (const nlohmann::json network = network_patch(cluster); !network.is_null()) {
+    lines += "    # the network of the pods, which can't be changed in an existing cluster\n";
+    lines += patch_lines({network}, "    ");
+  }
+  return lines.empty() ? "" : "  patches:\n" + lines;
+}
+
+std::string pool_text(const FoundCluster& cluster, Role role, const std::vector<nlohmann::json>& patches) {
   const FoundNode* node = first_of(cluster, role);
   if (node == nullptr) return {};
   std::vector<int> numbers = numbers_by_tbx(cluster, role);
@@ -28,9 +43,13 @@ std::string pool_text(const FoundCluster& cluster, Role role) {
   const bool has_gap = numbers.back() != static_cast<int>(numbers.size());
   const std::string which =
       has_gap ? fmt::format("nodes: [{}]", fmt::join(numbers, ", ")) : fmt::format("count: {}", numbers.size());
-  return fmt::format("  {}: {{{}, cpus: {}, memory: {}, disk: {}Gi}}\n",
-                     role == Role::control_plane ? "controlPlane" : "workers", which, node->machine.cpu_count,
-                     memory_text(node->machine.memory_mib), node->disk_gib);
+  const std::string_view pool = role == Role::control_plane ? "controlPlane" : "workers";
+  const std::vector<std::string> keys{which, fmt::format("cpus: {}", node->machine.cpu_count),
+                                      "memory: " + memory_text(node->machine.memory_mib),
+                                      fmt::format("disk: {}Gi", node->disk_gib)};
+  if (patches.empty()) return fmt::format("  {}: {{{}}}\n", pool, fmt::join(keys, ", "));
+  return fmt::format("  {}:\n    {}\n    patches:\n{}", pool, fmt::join(keys, "\n    "),
+                     patch_lines(patches, "      "));
 }
 
 /// ", podSubnet: 10.1.0.0/16" where the cluster has another one than Talos gives by itself.
@@ -51,7 +70,7 @@ std::string schematic_text(const std::string& schematic) {
 
 }  // namespace
 
-std::string file_of(const FoundCluster& cluster) {
+std::string file_of(const FoundCluster& cluster, const SharedSettings& settings) {
   const FoundNode& first = cluster.nodes.front();
   const std::string& switch_name = first.machine.switch_name;
   std::string text = fmt::format(
@@ -69,7 +88,8 @@ std::string file_of(const FoundCluster& cluster) {
   text += fmt::format("  network: {{nodeSubnet: none{}{}}}{}\n",
                       subnet_text(first, "cluster.network.podSubnets", "podSubnet"),
                       subnet_text(first, "cluster.network.serviceSubnets", "serviceSubnet"), network_remark(cluster));
-  return text + pool_text(cluster, Role::control_plane) + pool_text(cluster, Role::worker) + network_patch(cluster);
+  return text + pool_text(cluster, Role::control_plane, settings.of_control_planes) +
+         pool_text(cluster, Role::worker, settings.of_workers) + patches_text(cluster, settings);
 }
 
 }  // namespace tbx

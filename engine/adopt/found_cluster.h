@@ -20,11 +20,12 @@ struct FoundNode {
   Role role = Role::worker;
   /// Its host name is what Talos calls it, and so its Node and its member of etcd. The config is in `running`.
   TalosNode talos;
-  std::string kubernetes_version;  ///< of its kubelet, with the leading v
-  std::int64_t disk_gib = 0;       ///< 0: not told
-  bool is_generation_1 = false;    ///< its VM: Hyper-V's older kind
-  FlatConfig generated;            ///< what `talosctl gen config` gives for such a node
-  FlatConfig running;              ///< both without any secret
+  std::string kubernetes_version;                 ///< of its kubelet, with the leading v
+  std::int64_t disk_gib = 0;                      ///< 0: not told
+  bool is_generation_1 = false;                   ///< its VM: Hyper-V's older kind
+  FlatConfig generated;                           ///< what `talosctl gen config` gives for such a node
+  FlatConfig running;                             ///< both without any secret
+  std::vector<nlohmann::json> own_settings = {};  ///< see own_settings.h
 };
 
 struct FoundCluster {

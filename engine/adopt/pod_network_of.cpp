@@ -25,32 +25,16 @@ FlatConfig network_settings(const FoundNode& node) {
   return settings;
 }
 
-/// In braces on one line, as people write it.
-std::string flow_text(const json& value) {
-  if (value == "none" || value == "custom" || value == "flannel") return value.get<std::string>();
-  if (!value.is_object()) return value.dump();
-  std::string text;
-  for (const auto& [key, member] : value.items()) {
-    text += fmt::format("{}{}: {}", text.empty() ? "" : ", ", key, flow_text(member));
-  }
-  return "{" + text + "}";
-}
-
 }  // namespace
 
-std::string network_patch(const FoundCluster& cluster) {
-  const FlatConfig settings = network_settings(cluster.nodes.front());
-  if (settings.empty()) return {};
+json network_patch(const FoundCluster& cluster) {
   json patch;
-  for (const auto& [path, value] : settings) {
+  for (const auto& [path, value] : network_settings(cluster.nodes.front())) {
     std::string pointer = "/" + path;
     std::ranges::replace(pointer, '.', '/');
     patch[json::json_pointer(pointer)] = json::parse(value, nullptr, false);
   }
-  return fmt::format(
-      "  patches:                     # the network of the pods, which can't be changed in an existing cluster\n"
-      "    - {}\n",
-      flow_text(patch).substr(1, flow_text(patch).size() - 2));
+  return patch;
 }
 
 std::string network_remark(const FoundCluster& cluster) {

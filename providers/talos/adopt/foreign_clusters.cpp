@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/adopt/own_settings.h"
 #include "providers/credentials/credentials.h"
 #include "providers/json_place.h"
 #include "providers/local/private_work_folder.h"
@@ -46,10 +47,10 @@ std::vector<NodeReach> open_machines(const HostState& host, const std::stop_toke
   return open;
 }
 
-FlatConfig without_secrets(const std::vector<json>& documents) {
+std::vector<json> without_secrets(const std::vector<json>& documents) {
   std::vector<json> masked;
   for (const json& document : documents) masked.push_back(json::parse(mask_secrets(document.dump(), nullptr)));
-  return flatten_config(masked);
+  return masked;
 }
 
 /// The disk that Talos was installed to.
@@ -134,11 +135,12 @@ class Search {
     node.kubernetes_version = "v" + base.kubernetes_version;
     node.disk_gib = disk_size(resources, base.install_disk);
     node.talos.schematic = schematic_in(resources);
-    node.running = without_secrets(*documents);
+    node.running = flatten_config(without_secrets(*documents));
     const std::string cluster = config_text(node.running, "cluster.clusterName");
     const auto generated = configs_.base(cluster, base, stop_);
     if (!generated) return tl::unexpected(generated.error());
-    node.generated = without_secrets(*generated);
+    node.generated = flatten_config(without_secrets(*generated));
+    node.own_settings = own_settings(without_secrets(*generated), without_secrets(*documents));
     return NodeOfCluster{cluster, cluster_id_from(config_text(node.running, "cluster.id")), std::move(node)};
   }
 

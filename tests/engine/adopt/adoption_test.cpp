@@ -7,8 +7,10 @@
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/take_over.h"
 #include "engine/base/json_text.h"
+#include "engine/configs/config_merge.h"
 #include "engine/configs/generated_config.h"
 #include "specs/load/load.h"
+#include "specs/secrets/mask.h"
 
 namespace tbx {
 namespace {
@@ -64,6 +66,19 @@ struct Found {
   /// On all nodes.
   void set(const std::string& path, const std::string& value) {
     for (FoundNode& each : cluster.nodes) each.running[path] = value;
+  }
+  /// As `talosctl patch machineconfig` on the nodes at these places.
+  void patch(const std::vector<std::size_t>& places, const std::vector<std::string>& patches) {
+    for (const std::size_t place : places) {
+      const std::vector<nlohmann::json>& generated = generated_config(node(place).role);
+      std::vector<nlohmann::json> running = generated;
+      for (const std::string& text : patches) {
+        nlohmann::json masked_patch = nlohmann::json::parse(mask_secrets(text, nullptr));
+        merge_config_patch(running, masked_patch);
+      }
+      node(place).running = flatten_config(running);
+      node(place).own_settings = own_settings(generated, running);
+    }
   }
 };
 
@@ -149,6 +164,63 @@ TEST(Adoption, PlansToRestartNothingAndToTakeNothingAway) {
       EXPECT_TRUE(std::holds_alternative<ApplyConfig>(action.op)) << row.what << ": " << id_of(action);
     }
   }
+}
+
+TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
+  const std::string mirror = R"({"machine": {"registries": {"mirrors": {"docker.io": {"endpoints": ["http://m"]}}}}})";
+  Found found;
+  found.patch({0}, {mirror, R"({"cluster": {"allowSchedulingOnControlPlanes": true}})",
+                    R"({"machine": {"nodeLabels": {"node.kubernetes.io/exclude-from-external-load-balancers":
+                                                   {"$patch": "delete"}}}})"});
+  found.patch({1, 2}, {mirror, R"({"machine": {"nodeLabels": {"fast": "yes"}}})",
+                       R"({"apiVersion": "v1alpha1", "kind": "KmsgLogConfig", "name": "log", "url": "udp://log:5"})"});
+  const Adoption adoption = adoption_of(found.cluster, found.host);
+  EXPECT_EQ(adoption.obstacles, std::vector<Refusal>{});
+  EXPECT_EQ(adoption.file.substr(adoption.file.find("  controlPlane:")), R"(  controlPlane:
+    count: 1
+    cpus: 2
+    memory: 4Gi
+    disk: 20Gi
+    patches:
+      - cluster: {allowSchedulingOnControlPlanes: true}
+      - machine: {nodeLabels: {"node.kubernetes.io/exclude-from-external-load-balancers": {"$patch": delete}}}
+  workers:
+    count: 2
+    cpus: 2
+    memory: 4Gi
+    disk: 20Gi
+    patches:
+      - machine: {nodeLabels: {fast: "yes"}}
+      - {apiVersion: "v1alpha1", kind: KmsgLogConfig, name: log, url: "udp://log:5"}
+  patches:
+    - machine: {registries: {mirrors: {"docker.io": {endpoints: ["http://m"]}}}}
+)");
+}
+
+TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
+  for (const char* patch : {
+           R"({"machine": {"registries": {"config": {"r.io": {"auth": {"username": "ann", "password": "hush"}}}}}})",
+           R"({"machine": {"files": [{"path": "/var/key", "op": "create", "content": "hush"}]}})",
+           R"({"machine": {"env": {"ACCESS": "hush"}}})",
+           R"({"cluster": {"inlineManifests": [{"name": "login", "contents": "hush"}]}})",
+           R"({"cluster": {"extraManifests": ["https://ann:hush@example.com/a.yaml"]}})",
+       }) {
+    Found found;
+    found.patch({0, 1, 2}, {patch});
+    const Adoption adoption = adoption_of(found.cluster, found.host);
+    EXPECT_EQ(adoption.file, file_of(found.cluster)) << patch;
+    ASSERT_EQ(adoption.obstacles.size(), 1U) << patch;
+    EXPECT_EQ(adoption.obstacles[0].rule, "settings");
+  }
+}
+
+TEST(Adoption, GivesNoNodeTheSettingOfAnother) {
+  Found found;
+  found.patch({1}, {R"({"machine": {"nodeLabels": {"fast": "yes"}}})"});
+  const Adoption adoption = adoption_of(found.cluster, found.host);
+  EXPECT_EQ(adoption.file, file_of(found.cluster));
+  ASSERT_EQ(adoption.obstacles.size(), 1U);
+  EXPECT_NE(adoption.obstacles[0].reason.find("machine.nodeLabels.fast of lab-worker-01. "), std::string::npos);
 }
 
 TEST(Adoption, GivesEachNodeTheNumberInTheNameOfItsVmAndTheOthersWhatIsLeft) {
