@@ -83,6 +83,10 @@ void show_what_is_left(const Session& session, const Streams& streams) {
                            "keep both safe. The old talosconfig and machine configs still give access to the cluster, "
                            "so keep them safe, too, or delete them.",
                            session.spec_file, shown_path(session.folder)));
+  say(streams, fmt::format("The nodes keep their names, and their disks stay where they are. To give a node tbx's name "
+                           "and folder later, end the protection and replace the node, which deletes its local data. "
+                           "To see the steps: tbx plan {} --replace NODE{}",
+                           session.spec_file, sim_words(session.sim)));
 }
 
 ExitCode take_over(const Candidate& candidate, const AdoptArguments& arguments, const Streams& streams) {

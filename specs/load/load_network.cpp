@@ -152,7 +152,7 @@ void warn_of_addresses_that_move(Loading& loading, const Field& network) {
   if (loading.spec.network.node_subnet == "none" && control_planes > 1) {
     warn(loading, member(network, "nodeSubnet").path,
          fmt::format("with nodeSubnet: none, etcd loses its quorum if DHCP gives all {} control planes new addresses "
-                     "at once, as after a restart of the host: leave nodeSubnet out",
+                     "at once, as after a restart of the host. For a new cluster, leave nodeSubnet out",
                      control_planes));
   }
 }

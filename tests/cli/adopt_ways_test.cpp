@@ -110,6 +110,17 @@ TEST_F(AdoptWays, ShowEachNodeWithTheNameOfItsVm) {
   EXPECT_TRUE(contains(status, "lab-worker-02                  running"));
 }
 
+TEST_F(AdoptWays, GiveWayToThoseOfTbxNodeByNode) {
+  make("workers=k8s-a,k8s-b");
+  EXPECT_TRUE(contains(expect(0, "adopt --sim w.json --yes").err, "tbx plan lab/cluster.yaml --replace NODE"));
+  edit("protect: true", "protect: false");
+  apply();
+  expect(0, "apply lab/cluster.yaml --replace lab-worker-01 --sim w.json --yes");
+  apply();
+  EXPECT_FALSE(contains(things().dump(), "k8s-a")) << "neither its VM nor its disk";
+  EXPECT_TRUE(contains(things().dump(), "k8s-b"));
+}
+
 TEST_F(AdoptWays, NeedANameForEachVm) {
   for (const char* names : {"workers=a,a", "workers=a,,b", "workers=", "control-planes=0"}) {
     expect(1, std::string("world w.json script-made lab ") + names);
