@@ -61,6 +61,20 @@ function Add-ForeignMachine {
   }
 }
 
+# With the cmdlets that people's own scripts use: the disk lies in Hyper-V's common folder, the MAC is dynamic, the notes are empty.
+function Add-ScriptMachine {
+  $name, $iso = (Get-Argument 0 'the name of the new machine'), (Get-Argument 1 'the path of an ISO')
+  $folder = (Hyper-V\Get-VMHost).VirtualHardDiskPath
+  $null = New-Item -ItemType Directory -Force -Path $folder
+  $disk = "$folder\$name.vhdx"
+  $null = Hyper-V\New-VM -Name $name -Generation 2 -MemoryStartupBytes 4GB -SwitchName 'Default Switch' -NewVHDPath $disk -NewVHDSizeBytes 20GB
+  Hyper-V\Set-VM -Name $name -ProcessorCount 2 -CheckpointType Disabled
+  Hyper-V\Add-VMDvdDrive -VMName $name -Path $iso
+  $order = (Hyper-V\Get-VMDvdDrive -VMName $name), (Hyper-V\Get-VMHardDiskDrive -VMName $name)
+  Hyper-V\Set-VMFirmware -VMName $name -EnableSecureBoot Off -BootOrder $order
+  Hyper-V\Start-VM -Name $name
+}
+
 function ConvertTo-Setting {
   param([string]$Text)
   if ($Text -match '^-?\d+$') { return [int64]$Text }
@@ -274,7 +288,7 @@ function Add-Route {
 }
 
 function Show-Help {
-  'show | json | addresses', 'power-off NAME', 'delete-machine NAME', 'foreign-machine NAME',
+  'show | json | addresses', 'power-off NAME', 'delete-machine NAME', 'foreign-machine NAME', 'script-machine NAME ISO',
   'set NAME FIELD=VALUE ...', 'orphan-disk PATH', 'reboot-host',
   'fault CMDLET TIMES ERRORID MESSAGE [CATEGORY]',
   'hang CMDLET TIMES SECONDS', 'crash CMDLET TIMES before|after', 'no-faults', 'vmms-stopped | vmms-running',
@@ -294,6 +308,7 @@ switch ($Verb) {
   'power-off' { Edit-Machines { param($state, $machine) Set-MachineState $machine 'Off' } }
   'delete-machine' { Remove-Machine }
   'foreign-machine' { Add-ForeignMachine }
+  'script-machine' { Add-ScriptMachine }
   'set' { Set-MachineFields }
   'orphan-disk' { Add-OrphanDisk }
   'reboot-host' { Restart-Host }
