@@ -43,7 +43,7 @@ TEST_F(ExampleOnAHost, SandboxGrowsNoFartherThanWhereSomethingIsInItsWay) {
   host().control({"foreign-machine", "talos-hypv-worker-03"});
   const CommandResult refused = tbx(3, "apply cluster.yaml --yes");
   EXPECT_TRUE(contains(refused.out, "Remove-Item"));
-  EXPECT_TRUE(contains(refused.err, "rename the VM (Rename-VM)"));
+  EXPECT_TRUE(contains(refused.err, "rename it (Rename-VM)"));
   EXPECT_EQ(host_seen().at("machines").size(), 3U) << "nothing was made or taken away";
 }
 
