@@ -33,6 +33,25 @@ std::string tag_of(const std::string& image) {
   return tag.starts_with('v') ? tag.substr(1) : tag;
 }
 
+/// talosctl upgrade-k8s changes these first, and the kubelet last.
+std::map<std::string, std::string> images_newer_than(const std::string& kubelet_version, const json& main) {
+  std::map<std::string, std::string> images;
+  const auto kubelet = parse_version("v" + kubelet_version);
+  for (const char* component : {"apiServer", "controllerManager", "scheduler", "proxy"}) {
+    std::string image = text_at(main, {"cluster", component, "image"});
+    const auto version = parse_version("v" + tag_of(image));
+    const bool is_newer = kubelet && version && *kubelet < *version;
+    if (is_newer && image.starts_with("registry.k8s.io/")) images.emplace(component, std::move(image));
+  }
+  return images;
+}
+
+json patch_for_images(const ConfigBase& base) {
+  json patch = json::object();
+  for (const auto& [component, image] : base.upgraded_images) patch["cluster"][component]["image"] = image;
+  return patch;
+}
+
 bool has_kind(const std::vector<json>& documents, std::string_view kind) {
   return std::ranges::any_of(documents, [&](const json& each) { return each.value("kind", "") == kind; });
 }
@@ -58,6 +77,7 @@ ConfigBase base_of(const std::vector<json>& running) {
   base.role = text_at(*main, {"machine", "type"}) == "worker" ? Role::worker : Role::control_plane;
   base.endpoint = text_at(*main, {"cluster", "controlPlane", "endpoint"});
   base.kubernetes_version = tag_of(text_at(*main, {"machine", "kubelet", "image"}));
+  base.upgraded_images = images_newer_than(base.kubernetes_version, *main);
   base.install_image = text_at(*main, {"machine", "install", "image"});
   std::string disk = text_at(*main, {"machine", "install", "disk"});
   base.install_disk = disk.empty() ? base.install_disk : disk;
@@ -122,6 +142,9 @@ Result<std::vector<json>> MachineConfigs::base(const std::string& cluster, const
   }
   auto documents = parse_machine_config(*text);
   if (documents) {
+    for (json& document : *documents) {
+      if (!document.contains("kind")) document.merge_patch(patch_for_images(base));
+    }
     std::lock_guard lock(mutex_);
     bases_.emplace(base, *documents);
   }
@@ -151,8 +174,10 @@ Result<std::string> MachineConfigs::make(const std::string& cluster, const Confi
   if (!folder) {
     return tl::unexpected(folder.error());
   }
+  std::vector<ConfigPatch> all = patches;
+  if (!base.upgraded_images.empty()) all.insert(all.begin(), ConfigPatch(1, patch_for_images(base)));
   std::vector<fs::path> files;
-  for (const ConfigPatch& patch : patches) {
+  for (const ConfigPatch& patch : all) {
     auto file = folder->write(fmt::format("patch-{}.yaml", files.size()), text_of(patch));
     if (!file) {
       return tl::unexpected(file.error());

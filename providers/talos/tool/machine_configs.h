@@ -24,6 +24,9 @@ struct ConfigBase {
   std::string install_image;
   std::string install_disk = "/dev/sda";
   std::string contract;  ///< --talos-version: the layout of the documents; "v1.12"
+  /// Of a Kubernetes upgrade that stopped half-way: the images that are already newer than `kubernetes_version`, by
+  /// their key below `cluster`, such as "apiServer". They stay, because Kubernetes can't go back.
+  std::map<std::string, std::string> upgraded_images = {};
   auto operator<=>(const ConfigBase&) const = default;
 };
 
@@ -39,7 +42,7 @@ class MachineConfigs {
   /// `folder`: _out/<cluster>, with secrets.yaml.
   MachineConfigs(Talosctl& talosctl, std::filesystem::path folder) : talosctl_(talosctl), folder_(std::move(folder)) {}
 
-  /// The documents of a config without any patch.
+  /// The documents of a config without the patches of tbx and of its user.
   Result<std::vector<nlohmann::json>> base(const std::string& cluster, const ConfigBase& base,
                                            const std::stop_token& stop);
   /// A whole config as text, validated by talosctl. It holds secrets.

@@ -175,6 +175,21 @@ TEST(PerformTalosConfig, TheRunningConfigsOwnVersionsAndEndpointStay) {
   EXPECT_NE(stage.node(worker).config.find(image + "9"), std::string::npos);
 }
 
+TEST(PerformTalosConfig, AnUpgradeOfKubernetesThatStoppedHalfWayIsNotUndone) {
+  StagedTalos stage;
+  const std::string node = "demo-cp-01";
+  const std::string upgraded = "kube-apiserver:v1.36.2";
+  std::string& config = stage.node(node).config;
+  config = std::regex_replace(config, std::regex("kube-apiserver:v[0-9.]+"), upgraded);
+  ASSERT_NE(config.find(upgraded), std::string::npos);
+  EXPECT_EQ(stage.look().talos.at(node).config, wanted_of(stage, node)) << "no config is planned for it";
+
+  changed_config(stage, ConfigMode::at_once);
+  ASSERT_TRUE(stage.apply(ApplyConfig{node, wanted_of(stage, node), ConfigMode::at_once}));
+  EXPECT_TRUE(has_change(stage.node(node).config));
+  EXPECT_NE(stage.node(node).config.find(upgraded), std::string::npos);
+}
+
 TEST(PerformTalosConfig, AConfigThatTalosctlFindsInvalidReachesNoMachine) {
   StagedTalos stage;
   const ApplyConfig op = changed_config(stage, ConfigMode::at_once);
