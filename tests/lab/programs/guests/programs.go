@@ -32,6 +32,7 @@ type programs struct {
 
 type program struct {
 	process *exec.Cmd
+	ended   chan struct{}
 	port    int
 	folder  string
 	moved   func(string) string // says for this machine what was said for the guest
@@ -118,10 +119,14 @@ func (p *programs) start(guest, name, release string, arguments []string, files 
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.end(guest + name)
 	port, err := freePort()
 	if err != nil {
 		return 0, err
+	}
+	if before := p.running[guest+name]; before != nil { // the other programs know the API server by its port
+		p.end(guest + name)
+		<-before.ended
+		port = before.port
 	}
 	api := port
 	if server := p.running[guest+"kube-apiserver"]; server != nil {
@@ -144,18 +149,23 @@ func (p *programs) start(guest, name, release string, arguments []string, files 
 	if err != nil {
 		return 0, err
 	}
-	own := filepath.Join(folder, name) // the one before may still come to its end
+	own := filepath.Join(folder, name)
 	if err := errors.Join(os.RemoveAll(own), os.WriteFile(own, data, 0o700)); err != nil {
 		return 0, err
 	}
-	process := exec.Command("./"+name, append(arguments, fmt.Sprintf("--secure-port=%d", port))...)
+	arguments = append(arguments, fmt.Sprintf("--secure-port=%d", port))
+	if name != "kube-apiserver" { // an emulated etcd is too slow to renew a lease in time
+		arguments = append(arguments, "--leader-elect=false")
+	}
+	process := exec.Command("./"+name, arguments...)
 	process.Stdout, process.Stderr, process.Dir = out, out, folder
 	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := process.Start(); err != nil {
 		return 0, err
 	}
-	go func() { _ = process.Wait() }()
-	p.running[guest+name] = &program{process, port, folder, moved}
+	ended := make(chan struct{})
+	go func() { _ = process.Wait(); close(ended) }()
+	p.running[guest+name] = &program{process, ended, port, folder, moved}
 	log.Printf("%s runs beside %s", name, guest)
 	return port, nil
 }
