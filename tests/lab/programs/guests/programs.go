@@ -154,8 +154,9 @@ func (p *programs) start(guest, name, release string, arguments []string, files 
 		return 0, err
 	}
 	arguments = append(arguments, fmt.Sprintf("--secure-port=%d", port))
-	if name != "kube-apiserver" { // an emulated etcd is too slow to renew a lease in time
-		arguments = append(arguments, "--leader-elect=false")
+	if name != "kube-apiserver" {
+		// The kubelet's probes have to reach the program, and an emulated etcd may be too slow to renew a lease in time.
+		arguments = append(arguments, "--bind-address="+bench, "--leader-elect=false")
 	}
 	process := exec.Command("./"+name, arguments...)
 	process.Stdout, process.Stderr, process.Dir = out, out, folder
