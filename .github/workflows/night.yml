@@ -7,7 +7,7 @@
 #              more, a restart of the host; upgrades of Talos and Kubernetes; three control planes; the medium of tbx fetch
 #
 # Not tried before the first night: KVM, the published disk image and all of "published", because the machines on which tbx was
-# written reach neither. The stories of "real" were written for emulated nodes, too, where some have passed (docs/windows.md, "What was tried").
+# written reach neither. The stories of "real" have passed with emulated nodes (docs/windows.md, "What was tried").
 name: real nodes
 on:
   schedule:
