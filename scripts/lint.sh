@@ -52,7 +52,7 @@ else
     if [[ $unformatted ]]; then echo "not as gofmt writes it: $unformatted"; failed=1; fi
   fi
   # The packages that the lab needs take minutes to compile: they are there when the lab is.
-  if [[ -x $(scripts/lab_tools.sh print)/lab ]]; then (cd tests/lab && CGO_ENABLED=0 go vet ./...) || failed=1; fi
+  if [[ -x $(scripts/lab_tools.sh print)/lab ]]; then (cd tests/lab && CGO_ENABLED=0 go vet -trimpath ./...) || failed=1; fi
   mapfile -t files < <(newest_first '*.cpp')
   if [[ ${LINT_NEW:-} ]]; then mapfile -t files < <(printf '%s\n' "${files[@]}" | grep -Fx -f <(echo "$new") || true); fi
 fi
