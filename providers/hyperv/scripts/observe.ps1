@@ -116,7 +116,8 @@ function Get-TbxUnfitSettings($machine) {
   $unfit = @()
   if (([string](Hyper-V\Get-VMFirmware -VM $machine).SecureBoot) -ne 'Off') { $unfit += 'secure-boot' }
   if ($machine.DynamicMemoryEnabled) { $unfit += 'dynamic-memory' }
-  if (([string]$machine.CheckpointType) -ne 'Disabled' -or $machine.AutomaticCheckpointsEnabled) { $unfit += 'checkpoints' }
+  # With this type Hyper-V takes no automatic checkpoints either, whatever AutomaticCheckpointsEnabled says.
+  if (([string]$machine.CheckpointType) -ne 'Disabled') { $unfit += 'checkpoints' }
   return $unfit
 }
 

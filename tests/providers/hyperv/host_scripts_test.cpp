@@ -221,6 +221,7 @@ void HostScripts::settings() {
 void HostScripts::configuring() {
   make_machine();
   const auto unfit = [&] { return look().at("machines").at(0).at("unfit"); };
+  control({"set", "n1", "autoCheckpoints=true"});  // without effect while checkpoints are disabled
   EXPECT_EQ(unfit(), json::array());
   control({"set", "n1", "secureBoot=0", "dynamicMemory=true", "checkpointType=3"});
   EXPECT_EQ(unfit(), json({"secure-boot", "dynamic-memory", "checkpoints"}));
