@@ -19,7 +19,6 @@
 #include "specs/load/load.h"
 #include "specs/names.h"
 #include "specs/quantity.h"
-#include "specs/secrets/mask.h"
 
 namespace tbx {
 
@@ -45,12 +44,6 @@ std::vector<NodeReach> open_machines(const HostState& host, const std::stop_toke
     }
   }
   return open;
-}
-
-std::vector<json> without_secrets(const std::vector<json>& documents) {
-  std::vector<json> masked;
-  for (const json& document : documents) masked.push_back(json::parse(mask_secrets(document.dump(), nullptr)));
-  return masked;
 }
 
 /// The disk that Talos was installed to.
@@ -135,12 +128,15 @@ class Search {
     node.kubernetes_version = "v" + base.kubernetes_version;
     node.disk_gib = disk_size(resources, base.install_disk);
     node.talos.schematic = schematic_in(resources);
-    node.running = flatten_config(without_secrets(*documents));
+    const std::vector<json> running = masked_documents(*documents, nullptr);
+    node.running = flatten_config(running);
     const std::string cluster = config_text(node.running, "cluster.clusterName");
-    const auto generated = configs_.base(cluster, base, stop_);
+    const auto generated = configs_.base(cluster, base, stop_).map([](const std::vector<json>& with_secrets) {
+      return masked_documents(with_secrets, nullptr);
+    });
     if (!generated) return tl::unexpected(generated.error());
-    node.generated = flatten_config(without_secrets(*generated));
-    node.own_settings = own_settings(without_secrets(*generated), without_secrets(*documents));
+    node.generated = flatten_config(*generated);
+    node.own_settings = own_settings(*generated, running);
     return NodeOfCluster{cluster, cluster_id_from(config_text(node.running, "cluster.id")), std::move(node)};
   }
 

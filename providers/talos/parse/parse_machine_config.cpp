@@ -12,14 +12,6 @@ namespace {
 
 using nlohmann::json;
 
-FlatConfig flatten_masked(const std::vector<json>& documents, const FingerprintKey* key) {
-  std::vector<json> masked_documents;
-  for (const json& document : documents) {
-    masked_documents.push_back(json::parse(mask_secrets(document.dump(), key)));
-  }
-  return flatten_config(masked_documents);
-}
-
 /// A config needs the main document, which has no `kind`. Talos' own validation accepts configs without it.
 bool has_machine(const std::vector<json>& documents) {
   return std::ranges::any_of(documents, [](const json& document) {
@@ -77,9 +69,16 @@ Result<std::vector<json>> active_machine_config(const TalosResource& resource) {
   return text_of(resource).and_then([](const std::string& text) { return parse_machine_config(text); });
 }
 
+std::vector<json> masked_documents(const std::vector<json>& documents, const FingerprintKey* key) {
+  std::vector<json> masked;
+  for (const json& document : documents) masked.push_back(json::parse(mask_secrets(document.dump(), key)));
+  return masked;
+}
+
 FlatConfig machine_config_overlay(const std::vector<json>& base, const std::vector<json>& running,
                                   const FingerprintKey* key, const std::set<std::string>& kept) {
-  return config_overlay(flatten_masked(base, key), flatten_masked(running, key), kept);
+  return config_overlay(flatten_config(masked_documents(base, key)), flatten_config(masked_documents(running, key)),
+                        kept);
 }
 
 }  // namespace tbx

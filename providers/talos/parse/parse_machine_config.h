@@ -23,6 +23,9 @@ Result<std::string> machine_config_text(std::string_view printed, std::string_vi
 /// The same of its resource, taken apart.
 Result<std::vector<nlohmann::json>> active_machine_config(const TalosResource& resource);
 
+/// The documents with each secret replaced by its fingerprint.
+std::vector<nlohmann::json> masked_documents(const std::vector<nlohmann::json>& documents, const FingerprintKey* key);
+
 /// TalosNode::config: `running` minus `base`, with secrets as fingerprints. `base` has to be generated with the same
 /// secrets, Talos version, endpoint and install image. `kept`: paths that the spec asks for, which are to be seen also
 /// where the base has the same value.
