@@ -15,11 +15,6 @@ namespace tbx {
 
 namespace {
 
-const FoundNode* first_of(const FoundCluster& cluster, Role role) {
-  const auto node = std::ranges::find(cluster.nodes, role, &FoundNode::role);
-  return node == cluster.nodes.end() ? nullptr : &*node;
-}
-
 std::string patch_lines(const std::vector<nlohmann::json>& patches, std::string_view indent) {
   std::string lines;
   for (const nlohmann::json& patch : patches) lines += fmt::format("{}- {}\n", indent, patch_line(patch));
@@ -36,7 +31,7 @@ std::string patches_text(const FoundCluster& cluster, const SharedSettings& sett
 }
 
 std::string pool_text(const FoundCluster& cluster, Role role, const std::vector<nlohmann::json>& patches) {
-  const FoundNode* node = first_of(cluster, role);
+  const FoundNode* node = first_node_of(cluster, role);
   if (node == nullptr) return {};
   std::vector<int> numbers = numbers_by_tbx(cluster, role);
   std::ranges::sort(numbers);

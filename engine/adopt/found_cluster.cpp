@@ -9,6 +9,11 @@
 
 namespace tbx {
 
+const FoundNode* first_node_of(const FoundCluster& cluster, Role role) {
+  const auto node = std::ranges::find(cluster.nodes, role, &FoundNode::role);
+  return node == cluster.nodes.end() ? nullptr : &*node;
+}
+
 std::vector<FoundCluster> clusters_of(std::vector<NodeOfCluster> nodes) {
   std::map<std::pair<std::string, std::string>, FoundCluster> by_name;
   for (NodeOfCluster& each : nodes) {

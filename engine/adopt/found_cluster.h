@@ -36,6 +36,9 @@ struct FoundCluster {
   KubernetesState kubernetes = {};  ///< only whether its API answered, and all its Nodes
 };
 
+/// Null: the cluster has no node of this role.
+const FoundNode* first_node_of(const FoundCluster& cluster, Role role);
+
 /// Whether its Talos is asked where it belongs: nobody manages it, or it was taken over, perhaps with only a part of
 /// its cluster.
 bool may_be_of_scripts(const Machine& machine);

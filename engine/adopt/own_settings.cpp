@@ -69,8 +69,8 @@ std::vector<json> split_into_settings(const json& patch, int keys) {
 }
 
 std::vector<json> shared_by(Role role, const FoundCluster& cluster, const std::set<std::string>& paths) {
-  const auto first = std::ranges::find(cluster.nodes, role, &FoundNode::role);
-  if (first == cluster.nodes.end()) return {};
+  const FoundNode* first = first_node_of(cluster, role);
+  if (first == nullptr) return {};
   const auto is_shared_and_needed = [&](const json& setting) {
     const auto lacks_it = [&](const FoundNode& node) {
       return node.role == role && std::ranges::count(node.own_settings, setting) == 0;
