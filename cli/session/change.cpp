@@ -159,7 +159,7 @@ std::string advice(const ConvergeResult& result, const std::string& command) {
       return fmt::format("When the system that did not answer is back, run: {}", command);
     case ExitCode::not_converged:
       return fmt::format(
-          "Another program may keep undoing the changes of tbx; tbx drift shows what still differs. To try again, run: "
+          "Another program may keep undoing what tbx changes; tbx drift shows what still differs. To try again, run: "
           "{}",
           command);
     case ExitCode::interrupted:

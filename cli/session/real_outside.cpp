@@ -112,7 +112,7 @@ class RealOutside : public Outside {
       if (name.starts_with(of_tools) && is_one_file) return own_tools_folder() / below;
     }
     return failure(ErrorKind::rejected,
-                   fmt::format("this file is not a bundle of tbx fetch: it contains a file {}", name));
+                   fmt::format("tbx fetch did not make this bundle: it contains an unexpected file, {}", name));
   }
 
   std::vector<StoredImage> fetched_images() override {

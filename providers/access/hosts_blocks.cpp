@@ -97,7 +97,7 @@ class HostsReader {
     std::optional<Marker> marker = marker_in(line);
     bool ours = marker && is_ours(*marker, owner_);
     if (is_open_ && marker && (!ours || marker->begins)) {
-      return not_ended(fmt::format("before line {}, which has the next marker of tbx", line_number_));
+      return not_ended(fmt::format("before line {}, where another tbx block begins or ends", line_number_));
     }
     if (ours) {
       lines_.cluster_id = marker->cluster_id;

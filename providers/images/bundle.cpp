@@ -112,8 +112,7 @@ Result<std::string> unpack(Reader& reader, const fs::path& place, const std::sto
     digest.add(*piece);
     to.write(piece->data(), static_cast<std::streamsize>(piece->size()));
     if (!to) break;
-    if (stop.stop_requested())
-      return failure(ErrorKind::cancelled, "interrupted while unpacking the bundle of tbx fetch");
+    if (stop.stop_requested()) return failure(ErrorKind::cancelled, "interrupted while unpacking the bundle");
   }
   to.close();
   return to ? Result<std::string>(digest.hex()) : cannot_write(place, std::error_code(errno, std::generic_category()));

@@ -112,7 +112,7 @@ TEST(HostsBlocks, AreRefusedWhereAMarkerIsMissing) {
             "file: add the line \"# <<< tbx lab 0123456789abcdef\" at the end of the block, or delete line 2");
   EXPECT_EQ(changed(begin + "10.0.0.9 a\n" + begin + end),
             "error: line 1 begins a tbx block for cluster lab, but the line that ends it is missing before line 3, "
-            "which has the next marker of tbx: add the line \"# <<< tbx lab 0123456789abcdef\" at the end of the "
+            "where another tbx block begins or ends: add the line \"# <<< tbx lab 0123456789abcdef\" at the end of the "
             "block, or delete line 1");
   EXPECT_EQ(changed(begin + "# >>> tbx other 77\n" + end).substr(0, 22), "error: line 1 begins a");
   EXPECT_EQ(changed("127.0.0.1 localhost\n" + end),
