@@ -102,21 +102,21 @@ std::optional<Refusal> why_settings_are_lost(const Plan& plan) {
                              fmt::join(lost, ", "))};
 }
 
-Adoption adoption_with(const SharedSettings& settings, const FoundCluster& cluster, const HostState& host) {
-  Adoption adoption{file_of(cluster, settings), why_not_adopt(cluster, host), std::nullopt};
-  const LoadedSpec loaded = load_cluster_spec(adoption.file, {"cluster.yaml"});
-  if (!loaded.spec) {
-    // Mostly an obstacle has told it in better words already.
-    const bool is_told = !adoption.obstacles.empty();
-    for (const Problem& problem : loaded.problems) {
-      if (!is_told && problem.severity == Problem::error) adoption.obstacles.push_back({"file", problem.message});
-    }
-    return adoption;
+Plan first_plan_of(const ClusterSpec& spec, const FoundCluster& cluster, const HostState& host) {
+  const ClusterSpec wanted = masked(spec, nullptr);
+  return make_plan(wanted, as_if_adopted(cluster, host, wanted));
+}
+
+/// The plan of a file without patches shows which settings need one.
+SharedSettings settings_to_keep(const FoundCluster& cluster, const HostState& host) {
+  const LoadedSpec bare = load_cluster_spec(file_of(cluster), {"cluster.yaml"});
+  if (!bare.spec) return {};
+  const Plan plan = first_plan_of(*bare.spec, cluster, host);
+  std::set<std::string> paths;
+  for (const Action& action : plan.actions) {
+    for (const Change& change : action.changes) paths.insert(change.field);
   }
-  const ClusterSpec wanted = masked(*loaded.spec, nullptr);
-  adoption.first_plan = make_plan(wanted, as_if_adopted(cluster, host, wanted));
-  if (auto lost = why_settings_are_lost(*adoption.first_plan)) adoption.obstacles.push_back(*std::move(lost));
-  return adoption;
+  return shared_settings(cluster, paths);
 }
 
 }  // namespace
@@ -159,13 +159,19 @@ Observed as_if_adopted(const FoundCluster& cluster, const HostState& host, const
 }
 
 Adoption adoption_of(const FoundCluster& cluster, const HostState& host) {
-  // The plan of a file without patches shows which settings need one.
-  Adoption bare = adoption_with({}, cluster, host);
-  if (!bare.first_plan) return bare;
-  std::set<std::string> paths;
-  for (const auto& [path, nodes] : lost_settings(*bare.first_plan)) paths.insert(path);
-  if (paths.empty()) return bare;
-  return adoption_with(shared_settings(cluster, paths), cluster, host);
+  Adoption adoption{file_of(cluster, settings_to_keep(cluster, host)), why_not_adopt(cluster, host), std::nullopt};
+  const LoadedSpec loaded = load_cluster_spec(adoption.file, {"cluster.yaml"});
+  if (!loaded.spec) {
+    // Mostly an obstacle has told it in better words already.
+    const bool is_told = !adoption.obstacles.empty();
+    for (const Problem& problem : loaded.problems) {
+      if (!is_told && problem.severity == Problem::error) adoption.obstacles.push_back({"file", problem.message});
+    }
+    return adoption;
+  }
+  adoption.first_plan = first_plan_of(*loaded.spec, cluster, host);
+  if (auto lost = why_settings_are_lost(*adoption.first_plan)) adoption.obstacles.push_back(*std::move(lost));
+  return adoption;
 }
 
 }  // namespace tbx

@@ -197,6 +197,14 @@ TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
 )");
 }
 
+TEST(Adoption, KeepsASettingForWhichTbxHasAValueOfItsOwn) {
+  Found found;
+  found.patch({0, 1, 2}, {R"({"machine": {"time": {"bootTimeout": "5m0s"}}})"});
+  const Adoption adoption = adoption_of(found.cluster, found.host);
+  EXPECT_TRUE(adoption.file.ends_with("    - machine: {time: {bootTimeout: \"5m0s\"}}\n")) << adoption.file;
+  EXPECT_TRUE(adoption.first_plan.value().converged());
+}
+
 TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
   for (const char* patch : {
            R"({"machine": {"registries": {"config": {"r.io": {"auth": {"username": "ann", "password": "hush"}}}}}})",
