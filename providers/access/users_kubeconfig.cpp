@@ -28,7 +28,7 @@ constexpr std::array homes{"HOME"};
 #endif
 
 /// How often another program may change the file between reading and writing.
-constexpr int attempts = 5;
+constexpr int merge_attempts = 5;
 
 std::vector<fs::path> paths_in(std::string_view list, char separator) {
   std::vector<fs::path> paths;
@@ -130,7 +130,7 @@ Result<bool> edit_users_kubeconfig(const fs::path& file, const KubeconfigEntries
   }
   const Result<KubeconfigLock> lock = KubeconfigLock::take(file);
   if (!lock) return tl::unexpected(lock.error());
-  for (int attempt = 0; attempt < attempts; ++attempt) {
+  for (int attempt = 0; attempt < merge_attempts; ++attempt) {
     const bool is_new = !fs::exists(file, error);
     const auto before = is_new ? Result<std::string>("") : read_private_file(file);
     if (!before) return tl::unexpected(before.error());
