@@ -139,9 +139,10 @@ CommandInfo adopt_command() {
       .group = change_group,
       .purpose =
           "Take over a Talos cluster on this host that tbx did not make, for example one that PowerShell scripts made. "
-          "tbx first shows each cluster that it finds, with a cluster file for it, what the first apply would change, "
-          "and what keeps tbx from managing it. Then it asks. Only the notes of the VMs change, and the cluster goes "
-          "on running. The file, the cluster's secrets and a backup are saved in a new folder with the cluster's name.",
+          "tbx first shows each cluster that it finds, with a cluster file for it, what tbx would change, "
+          "and what keeps tbx from managing it. Then it asks. tbx marks the VMs, and makes the changes that "
+          "disturb no node. The file, the cluster's secrets and a backup are saved in a new folder with the cluster's "
+          "name.",
       .positionals = {},
       .options = with_sim(
           {{"--talosconfig", "", "FILE", ValueKind::file,

@@ -11,11 +11,14 @@
 #include "cli/session/cluster_folder.h"
 #include "cli/session/find_clusters.h"
 #include "cli/session/folder_as_seen.h"
+#include "cli/session/last_applied.h"
 #include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
 #include "cli/terminal/progress.h"
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/take_over.h"
+#include "engine/base/text_layout.h"
+#include "engine/plan/impact_limit.h"
 #include "engine/run/look.h"
 #include "providers/credentials/credentials.h"
 #include "providers/local/private_file.h"
@@ -31,6 +34,7 @@ namespace fs = std::filesystem;
 struct Candidate {
   FoundCluster cluster;
   std::string file;
+  Plan shown;  ///< the first plan of that file, as the user saw it
 };
 
 /// In a folder of its own: scripts delete the folder `_out` in theirs.
@@ -72,13 +76,40 @@ Status save(const Candidate& candidate, const AdoptArguments& arguments, const S
       .and_then([&] { return write_cluster_file(file, candidate.file); });
 }
 
-/// Looks again, as every later command does.
-void show_what_is_left(const Session& session, const Streams& streams) {
-  const Observed found = look_at(session, session.outside->providers(), streams);
+bool has_only_steps_of(const Plan& shown, const Plan& plan) {
+  return std::ranges::all_of(plan.actions, [&](const Action& action) {
+    return std::ranges::any_of(shown.actions, [&](const Action& seen) { return seen.op == action.op; });
+  });
+}
+
+/// Looks again, as every later command does. Carries out the first plan if the user has agreed to it with the adoption,
+/// and shows it otherwise.
+ExitCode apply_first_plan(Session& session, const Plan& shown, const Streams& streams) {
+  Observed found = look_at(session, session.outside->providers(), streams);
   Plan plan = make_plan(session.mask(session.spec), found);
-  name_folder_as_seen(plan, session.folder);
-  streams.out << fmt::format("\ntbx manages {} now. What the first apply would do:\n\n", session.spec.name)
-              << plan_text(plan, session.spec, streams) << std::flush;
+  if (!is_part_of_adoption(shown) || !is_part_of_adoption(plan) || !has_only_steps_of(shown, plan)) {
+    name_folder_as_seen(plan, session.folder);
+    streams.out << fmt::format("\ntbx manages {} now. What the first apply would do:\n\n", session.spec.name)
+                << plan_text(plan, session.spec, streams) << std::flush;
+    return ExitCode::done;
+  }
+  session.command_line = "tbx apply " + session.spec_file + sim_words(session.sim);
+  const auto in_place = [](const ClusterSpec& wanted, const Observed& seen) {
+    return limited_to(make_plan(wanted, seen), Impact::in_place);
+  };
+  const auto result = change(
+      session,
+      {.planner = in_place, .providers = session.outside->providers(), .first = {std::move(plan), std::move(found)}},
+      streams);
+  const ExitCode exit = result ? result->exit_code : ExitCode::failed;
+  if (exit == ExitCode::done) keep_as_applied(session, streams);
+  streams.out << fmt::format("\ntbx manages {} now. {}\n", session.spec.name,
+                             exit == ExitCode::done ? "The cluster matches its file." : "Some steps are left to do.")
+              << std::flush;
+  return exit;
+}
+
+void say_what_to_know(const Session& session, const Streams& streams) {
   say(streams, fmt::format("The cluster's file is {}. Its secrets, and a backup of the cluster as it was, are in {}: "
                            "keep both safe. The old talosconfig and machine configs still give access to the cluster, "
                            "so keep them safe, too, or delete them.",
@@ -110,8 +141,10 @@ ExitCode take_over(const Candidate& candidate, const AdoptArguments& arguments, 
       *session, {.planner = planner, .providers = std::move(providers), .first = {std::move(plan), std::move(found)}},
       streams);
   if (!result) return ExitCode::failed;
-  if (result->exit_code == ExitCode::done) show_what_is_left(*session, streams);
-  return result->exit_code;
+  if (result->exit_code != ExitCode::done) return result->exit_code;
+  const ExitCode exit = apply_first_plan(*session, candidate.shown, streams);
+  say_what_to_know(*session, streams);
+  return exit;
 }
 
 ExitCode give_back(const AdoptArguments& arguments, const Streams& streams) {
@@ -134,10 +167,13 @@ ExitCode give_back(const AdoptArguments& arguments, const Streams& streams) {
       streams);
   if (!result) return ExitCode::failed;
   if (result->exit_code == ExitCode::done) {
-    streams.out << fmt::format(
-        "\n{} is as it was before tbx adopt, except for what tbx apply has changed since. tbx has kept {} and the "
-        "files in {}: delete them when you no longer need them.\n",
-        session->spec.name, session->spec_file, shown_path(session->folder));
+    std::string text = "\n";
+    append_wrapped(text, "",
+                   fmt::format("tbx no longer manages {}. Its nodes keep the settings that tbx gave them. {} and the "
+                               "files in {} are still there: delete them when you no longer need them.",
+                               session->spec.name, session->spec_file, shown_path(session->folder)),
+                   style_of(streams, streams.out_terminal));
+    streams.out << text;
   }
   return result->exit_code;
 }
@@ -146,7 +182,8 @@ std::vector<Candidate> candidates_in(const FoundClusters& found, const HostState
   std::vector<Candidate> candidates;
   for (const FoundCluster& cluster : found.clusters) {
     Adoption adoption = adoption_of(cluster, host);
-    if (adoption.obstacles.empty()) candidates.push_back({cluster, std::move(adoption.file)});
+    if (adoption.obstacles.empty())
+      candidates.push_back({cluster, std::move(adoption.file), std::move(adoption.first_plan).value()});
   }
   return candidates;
 }

@@ -7,6 +7,7 @@
 
 #include "cli/reports/left_behind_text.h"
 #include "engine/adopt/adoption.h"
+#include "engine/adopt/take_over.h"
 #include "engine/report/render_text.h"
 #include "specs/quantity.h"
 
@@ -60,7 +61,9 @@ std::string cluster_text(const FoundCluster& cluster, const ScriptTraces& traces
   text += '\n' + nodes_text(cluster, style);
   text += "\nA cluster file that describes this cluster:\n\n" + adoption.file;
   if (adoption.first_plan) {
-    text += "\nWhat the first apply of this file would do, once tbx manages the cluster:\n\n";
+    text += is_part_of_adoption(*adoption.first_plan)
+                ? "\nWhat tbx changes when it takes the cluster over:\n\n"
+                : "\nWhat the first apply of this file would do, once tbx manages the cluster:\n\n";
     text += plan_to_text(*adoption.first_plan, {.style = style});
   }
   text += left_behind_text(left_behind_by_scripts(cluster, traces, host), style);

@@ -1,5 +1,7 @@
 #include "engine/adopt/take_over.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "engine/adopt/adoption.h"
@@ -66,6 +68,12 @@ Plan make_adoption_plan(const std::vector<AdoptMachine>& adoptions, const Cluste
                        {last});
   }
   return std::move(builder).finish();
+}
+
+bool is_part_of_adoption(const Plan& first_plan) {
+  return first_plan.complete() && first_plan.refused.empty() &&
+         std::ranges::all_of(first_plan.actions,
+                             [](const Action& action) { return action.impact <= Impact::in_place; });
 }
 
 Plan make_release_plan(const ClusterSpec& wanted, const Observed& found) {

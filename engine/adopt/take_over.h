@@ -23,4 +23,8 @@ Plan make_adoption_plan(const std::vector<AdoptMachine>& adoptions, const Cluste
 /// Gives all VMs of the cluster back. Refused as a whole if tbx made one of them. Needs only what the host reports.
 Plan make_release_plan(const ClusterSpec& wanted, const Observed& found);
 
+/// Whether tbx adopt carries out a cluster's first plan by itself: it does if the plan is complete, nothing is refused,
+/// and no step disturbs a node. Any other plan is left to tbx apply.
+bool is_part_of_adoption(const Plan& first_plan);
+
 }  // namespace tbx

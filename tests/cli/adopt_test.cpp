@@ -25,11 +25,12 @@ class Adopt : public CommandTest {
 TEST_F(Adopt, TakesAClusterOverThatThenLivesLikeAnyOther) {
   expect(0, "world w.json script-made talos-hypv workers=2 --cilium");
   const CommandResult adopted = expect(0, "adopt --sim w.json --yes");
-  EXPECT_TRUE(contains(adopted.out, "tbx manages talos-hypv now."));
+  EXPECT_TRUE(contains(adopted.out, "What tbx changes when it takes the cluster over:"));
   EXPECT_TRUE(contains(adopted.out, "no running node or pod is disturbed"));
+  EXPECT_TRUE(contains(adopted.out, "tbx manages talos-hypv now. The cluster matches its file."));
+  expect(0, "plan talos-hypv/cluster.yaml --sim w.json --detailed-exitcode");
   EXPECT_EQ(expect(0, "adopt --sim w.json").out, "tbx found no Talos cluster that it could take over.\n");
 
-  apply();
   edit("workers: {count: 2", "workers: {count: 3");
   apply();
   edit("talos: {version: ", "talos: {schematic: " + std::string(64, 'a') + ", version: ");
@@ -44,6 +45,14 @@ TEST_F(Adopt, TakesAClusterOverThatThenLivesLikeAnyOther) {
   EXPECT_EQ(machines().size(), 3U);
   expect(0, "destroy talos-hypv/cluster.yaml --sim w.json --yes");
   EXPECT_EQ(machines().size(), 0U);
+}
+
+TEST_F(Adopt, LeavesAClusterThatStartsWithoutATimeServer) {
+  expect(0, "world w.json script-made talos-hypv workers=1");
+  expect(0, "adopt --sim w.json --yes");
+  expect(0, "world w.json time-servers off");
+  expect(0, "stop talos-hypv/cluster.yaml --sim w.json --yes");
+  expect(0, "start talos-hypv/cluster.yaml --sim w.json");
 }
 
 TEST_F(Adopt, OnlyLooksWhereNobodyAgrees) {

@@ -62,6 +62,7 @@ void AdoptWays::live_with(const Way& way) {
   const json before = things();
   const CommandResult adopted = expect(0, "adopt --sim w.json --yes");
   EXPECT_TRUE(contains(adopted.out, "no running node or pod is disturbed"));
+  expect(0, "plan lab/cluster.yaml --sim w.json --detailed-exitcode");
   EXPECT_TRUE(contains(read(file()), way.in_file));
   expect(0, "adopt --undo lab/cluster.yaml --sim w.json --yes");
   EXPECT_EQ(things(), before) << "with the names that the VMs had";
@@ -105,7 +106,7 @@ TEST_F(AdoptWays, GoOnUnderTbx) {
 TEST_F(AdoptWays, ShowEachNodeWithTheNameOfItsVm) {
   make("workers=K8S~Worker,lab-worker-02");
   expect(0, "adopt --sim w.json --yes");
-  const std::string status = expect(0, "status lab/cluster.yaml --sim w.json").out;
+  const std::string status = expect(0, "status lab/cluster.yaml --details --sim w.json").out;
   EXPECT_TRUE(contains(status, "lab-worker-01 (VM K8S Worker)  running"));
   EXPECT_TRUE(contains(status, "lab-worker-02                  running"));
 }

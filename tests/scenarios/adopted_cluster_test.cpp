@@ -67,13 +67,12 @@ class WholeStackAdoption : public WholeStack {
   }
   static void edit(const std::string& from, const std::string& to) { write(file, replaced(read(file), from, to)); }
 
-  /// Its nodes keep their names and don't restart.
+  /// Nothing is left to do. The nodes keep their names and don't restart.
   static void adopt() {
     const std::string nodes = "get nodes --output jsonpath={.items[*].metadata.name}{.items[*].status.nodeInfo.bootID}";
     const std::string before = kubectl(nodes);
     tbx(0, "adopt --yes");
-    tbx(0, std::string("plan --at-most in-place ") + file);
-    apply();
+    tbx(0, std::string("plan --detailed-exitcode ") + file);
     EXPECT_EQ(kubectl(nodes), before);
   }
 

@@ -166,6 +166,13 @@ TEST(Adoption, PlansToRestartNothingAndToTakeNothingAway) {
   }
 }
 
+TEST(Adoption, LeavesAPlanThatRestartsANodeToTheFirstApply) {
+  Found found;
+  EXPECT_TRUE(is_part_of_adoption(adoption_of(found.cluster, found.host).first_plan.value()));
+  found.host.machines[1].unfit_settings = {MachineSetting::dynamic_memory};
+  EXPECT_FALSE(is_part_of_adoption(adoption_of(found.cluster, found.host).first_plan.value()));
+}
+
 TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
   const std::string mirror = R"({"machine": {"registries": {"mirrors": {"docker.io": {"endpoints": ["http://m"]}}}}})";
   Found found;
@@ -202,7 +209,6 @@ TEST(Adoption, KeepsASettingForWhichTbxHasAValueOfItsOwn) {
   found.patch({0, 1, 2}, {R"({"machine": {"time": {"bootTimeout": "5m0s"}}})"});
   const Adoption adoption = adoption_of(found.cluster, found.host);
   EXPECT_TRUE(adoption.file.ends_with("    - machine: {time: {bootTimeout: \"5m0s\"}}\n")) << adoption.file;
-  EXPECT_TRUE(adoption.first_plan.value().converged());
 }
 
 TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
