@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/facts/ownership.h"
 #include "engine/plan/comeback.h"
 #include "engine/run/back_off.h"
 #include "engine/run/look.h"
@@ -195,6 +196,16 @@ class Convergence {
     return error.error.kind != ErrorKind::outcome_unknown || contains_action(result_.plan, error.id);
   }
 
+  /// Whether the step waited in vain for a VM that has its address: then its Talos does not answer.
+  bool found_talos_silent(const NamedError& error) const {
+    return error.error.kind == ErrorKind::timed_out &&
+           std::ranges::any_of(result_.plan.actions, [&](const Action& action) {
+             if (!std::holds_alternative<AwaitAddress>(action.op) || id_of(action) != error.id) return false;
+             const Machine* machine = our_machine(result_.found, input_.spec, target_of(action.op));
+             return machine != nullptr && !machine->dhcp_address.empty();
+           });
+  }
+
   /// What was stopped for a change that failed is not left off for it.
   void bring_back() {
     FailedChanges changes{first_found_, result_.found, result_.plan, {}};
@@ -218,12 +229,14 @@ class Convergence {
     }
     result_.refused = result_.plan.refused;
     std::ranges::copy(refused_on_second_look_, std::back_inserter(result_.refused));
-    bool any_failed = std::ranges::any_of(result_.errors, [&](const NamedError& each) { return has_failed(each); });
     bool was_blind = std::ranges::any_of(result_.errors, [](const NamedError& each) { return !each.was_started; });
     // Waits that end and change nothing, while something stays unknown: that is what could not be checked.
     bool only_waits =
         std::ranges::all_of(result_.plan.actions, [](const Action& each) { return traits_of(each.op).is_wait(); });
     bool waits_blindly = only_waits && !result_.plan.complete();
+    bool any_failed = std::ranges::any_of(result_.errors, [&](const NamedError& each) {
+      return has_failed(each) && !(waits_blindly && found_talos_silent(each));
+    });
     // What a rule keeps from going on: the waits before it are made anew each time, and change nothing.
     bool waits_in_vain = !result_.plan.refused.empty() && only_waits_can_start(result_.plan);
     bool is_explained = any_failed || was_blind || waits_blindly || waits_in_vain || !refused_on_second_look_.empty();

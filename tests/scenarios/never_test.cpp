@@ -28,7 +28,7 @@ TEST_F(Never, IsAThirdControlPlaneRemovedWhenTwoAreDead) {
 }
 
 TEST_F(Never, IsAnythingDoneToControlPlanesWhoseListCantBeRead) {
-  edit("{count: 3}", "{count: 1}");
+  edit("{count: 3}", "{count: 1}\n  deadlines: {await-address: 20s}");
   world("hide talos");
   const std::string said = expect(4, "apply cluster.yaml --sim w.json --yes --events journal.jsonl").err;
   EXPECT_TRUE(contains(said, "Talos could not be checked"));
