@@ -216,6 +216,7 @@ class KilledInTheLab : public CommandTest {
 TEST_F(KilledInTheLab, ACreationGoesOnWhereverItWasKilledAndBootstrapsOnce) { apply_and_kill(10); }
 
 TEST_F(KilledInTheLab, ACreationWithFetchedImagesGoesOnWhereverItWasKilledAndEjectsThem) {
+  write("cluster.yaml", replaced(read("cluster.yaml"), "v1.12.4", "v1.13.6"));  // older ones never release the ISO
   expect(0, "fetch cluster.yaml --sim w.json");
   apply_and_kill(12);
   EXPECT_FALSE(contains(expect(0, "observe cluster.yaml --sim w.json").out, "\"image_cache\""));
