@@ -96,6 +96,21 @@ take_published_disk() {
   rm -f "$2/published" "$2/sums"
 }
 
+# Traefik's Go module lacks the pages of its dashboard, so it comes ready-made from conda-forge.
+install_traefik() {
+  local version=3.7.1 folder=$cache/traefik
+  if [[ -x $bin/traefik-$version ]]; then return; fi
+  if ! command -v micromamba >/dev/null; then
+    echo "$0: without micromamba there is no Traefik, and no story opens a dashboard on a real node" >&2
+    return
+  fi
+  timeout 900 micromamba create --quiet --yes --prefix "$folder" --channel conda-forge "traefik=$version" >&2
+  strip -o "$folder/stripped" "$folder/bin/traefik"  # an emulated node unpacks each megabyte slowly
+  ln -sfn "traefik-$version" "$bin/traefik"
+  mv "$folder/stripped" "$bin/traefik-$version"
+  rm -rf "$folder"
+}
+
 # What a real node consists of, and the disk image that it starts from.
 real_tools() {
   local kubernetes talos containerd node=$cache/node
@@ -141,7 +156,7 @@ for what in "${@:-default}"; do
   flock "$lock"
   case "$what" in
     default) default_tools; lab ;;
-    real) real_tools ;;
+    real) real_tools; install_traefik ;;
     recording) recording_tools ;;
     *) echo "$0: unknown '$what'; known are default, real, recording and print" >&2; exit 1 ;;
   esac

@@ -115,7 +115,7 @@ void RealTalos::begin_with_vms(const std::vector<std::string>& options) {
 
 void RealTalos::write_cluster(const std::string& patch, const std::string& keys) {
   // There is no image of CoreDNS, kube-proxy or Flannel: a pod of the node's own gives it a network for its pods.
-  use(fmt::format(R"(apiVersion: tbx/v1
+  use_published(fmt::format(R"(apiVersion: tbx/v1
 kind: Cluster
 metadata: {{name: real}}
 spec:
@@ -136,8 +136,8 @@ spec:
                 - {{name: network, image: "network:1", volumeMounts: [{{name: cni, mountPath: /etc/cni/net.d}}]}}
               volumes: [{{name: cni, hostPath: {{path: /etc/cni/net.d}}}}]
 {}{})",
-                  patch.empty() ? "" : fmt::format("    - {{{}}}\n", patch),
-                  keys.empty() ? "" : fmt::format("  {}\n", keys)));
+                            patch.empty() ? "" : fmt::format("    - {{{}}}\n", patch),
+                            keys.empty() ? "" : fmt::format("  {}\n", keys)));
 }
 
 void RealTalos::converge_in_time() {
@@ -204,6 +204,12 @@ std::string RealTalos::answer_by_talosconfig(const std::vector<std::string>& arg
     return !answer.empty() && answer != before;
   });
   return answer;
+}
+
+bool RealTalos::has_traefik() { return fs::exists(lab_programs() / "traefik"); }
+
+void RealTalos::await_dashboard(const std::string& host) {
+  wait_until(host + " answers", [&] { return opened(host, "/dashboard/") == "HTTP 200"; });
 }
 
 double RealTalos::longest_silence_while(const std::function<void()>& work) {

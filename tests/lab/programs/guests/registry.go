@@ -39,7 +39,7 @@ type registry struct {
 
 // programsOfImages are what emulated guests get: the control plane's programs run beside them.
 var programsOfImages = map[string]string{
-	"kubelet": "kubelet", "etcd": "etcd", "pause": "remote", "network": "remote",
+	"kubelet": "kubelet", "etcd": "etcd", "traefik": "traefik", "pause": "remote", "network": "remote",
 	"kube-apiserver": "remote", "kube-controller-manager": "remote", "kube-scheduler": "remote",
 }
 
@@ -70,7 +70,7 @@ func (r *registry) image(name, tag string) (string, error) {
 		return "", err
 	}
 	layers := [][]byte{layer}
-	if name == "kubelet" {
+	if name == "kubelet" || name == "traefik" { // Traefik needs only the dynamic loader that is among these tools
 		tools, err := os.ReadFile(r.options.KubeletTools)
 		if err != nil {
 			return "", err
