@@ -94,9 +94,7 @@ ExitCode apply_first_plan(Session& session, const Plan& shown, const Streams& st
     return ExitCode::done;
   }
   session.command_line = "tbx apply " + session.spec_file + sim_words(session.sim);
-  const auto in_place = [](const ClusterSpec& wanted, const Observed& seen) {
-    return limited_to(make_plan(wanted, seen), Impact::in_place);
-  };
+  const Planner in_place = always_limited_to(make_plan, Impact::in_place);
   const auto result = change(
       session,
       {.planner = in_place, .providers = session.outside->providers(), .first = {std::move(plan), std::move(found)}},

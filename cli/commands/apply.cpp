@@ -78,13 +78,6 @@ void say_chosen_versions(const ClusterSpec& file, const Observed& found, const S
                            fmt::join(chosen, " and ")));
 }
 
-/// Later rounds may come to other steps than those that somebody agreed to.
-Planner limited(Planner planner, Impact at_most) {
-  return [planner = std::move(planner), at_most](const ClusterSpec& wanted, const Observed& found) {
-    return limited_to(planner(wanted, found), at_most);
-  };
-}
-
 /// False after an error, which it has reported.
 bool write_report(const ApplyArguments& arguments, const Session& session, const ConvergeResult& result,
                   const Streams& streams) {
@@ -143,7 +136,7 @@ ExitCode apply_plan(const Session& session, FirstPlan first, const ApplyArgument
     return ExitCode::failed;
   }
   const auto result = change(session,
-                             {.planner = limited(std::move(planner), arguments.at_most),
+                             {.planner = always_limited_to(std::move(planner), arguments.at_most),
                               .providers = session.outside->providers(),
                               .first = std::move(first),
                               .events_file = arguments.events,

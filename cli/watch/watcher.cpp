@@ -210,10 +210,7 @@ std::optional<ExitCode> Watcher::change_unasked(Judged& judged, const LocalTime&
 
 ExitCode Watcher::apply(Judged& judged) {
   const Session& session = judged.session;
-  // What was unknown at first may be known in a later round, and disturb more.
-  const Planner planner = [most = *arguments_.limits.may](const ClusterSpec& wanted, const Observed& seen) {
-    return limited_to(make_plan(wanted, seen), most);
-  };
+  const Planner planner = always_limited_to(make_plan, *arguments_.limits.may);
   Observed found = look_at(session, session.outside->providers(), streams_);
   Plan plan = planner(session.mask(session.spec), found);
   const auto result = change(session,

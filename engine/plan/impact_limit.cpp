@@ -34,4 +34,10 @@ Plan limited_to(Plan plan, Impact at_most) {
   return plan;
 }
 
+Planner always_limited_to(Planner planner, Impact at_most) {
+  return [planner = std::move(planner), at_most](const ClusterSpec& wanted, const Observed& found) {
+    return limited_to(planner(wanted, found), at_most);
+  };
+}
+
 }  // namespace tbx

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <utility>
@@ -103,5 +104,8 @@ Plan make_sleep_plan(const ClusterSpec& wanted, const Observed& found);
 /// Takes that mark back, starts the VMs, and waits until the cluster works as before. What else the file wants is left
 /// to an apply.
 Plan make_wake_plan(const ClusterSpec& wanted, const Observed& found);
+
+/// make_plan, make_destroy_plan, make_sleep_plan or make_wake_plan.
+using Planner = std::function<Plan(const ClusterSpec&, const Observed&)>;
 
 }  // namespace tbx

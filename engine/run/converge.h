@@ -16,8 +16,6 @@ namespace tbx {
 
 /// Secrets of the spec turned into fingerprints. Asked anew before each plan: their key comes with the secrets.
 using Mask = std::function<ClusterSpec(const ClusterSpec&)>;
-/// make_plan, make_destroy_plan, make_sleep_plan or make_wake_plan.
-using Planner = std::function<Plan(const ClusterSpec&, const Observed&)>;
 
 /// What is already known to the caller: the plan that the user has seen, and the facts it was made from.
 struct FirstPlan {
