@@ -18,7 +18,6 @@ namespace {
 
 /// Talos retries for five minutes while etcd is unhealthy.
 constexpr double leave_seconds = 330;
-constexpr double snapshot_seconds = 280;
 
 tl::unexpected<Error> nobody_serves(const std::string& what) {
   return failure(ErrorKind::unreachable, fmt::format("{}: no other member of etcd answers", what));
@@ -120,7 +119,7 @@ Status perform(const TalosWork& work, const SnapshotEtcd& op) {
   }
   const std::filesystem::path made = private_folder->path() / "etcd.snapshot";
   ToolCall call = work.talosctl.authenticated(target_of(members.front()), {"etcd", "snapshot", text_from_path(made)});
-  call.deadline_seconds = snapshot_seconds;
+  call.deadline_seconds = etcd_snapshot_seconds;
   if (auto saved = work.talosctl.ask(call, work.stop); !saved) {
     return tl::unexpected(saved.error().error);
   }

@@ -20,8 +20,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr double backup_seconds = 280;
-
 /// A machine is its own endpoint.
 Result<std::string> ask_machine(Talosctl& talosctl, const std::string& address, std::vector<std::string> arguments,
                                 const std::stop_token& stop, double deadline_seconds = talos_look_seconds) {
@@ -94,7 +92,7 @@ class Saving {
     if (!work) return tl::unexpected(work.error());
     const fs::path made = work->path() / "etcd.snapshot";
     const auto taken =
-        ask(talosctl_, control_planes_.front(), {"etcd", "snapshot", text_from_path(made)}, backup_seconds);
+        ask(talosctl_, control_planes_.front(), {"etcd", "snapshot", text_from_path(made)}, etcd_snapshot_seconds);
     if (!taken) return tl::unexpected(taken.error());
     std::error_code error;
     fs::permissions(made, fs::perms::owner_read | fs::perms::owner_write, error);

@@ -55,5 +55,7 @@ class Talosctl {
 
 /// Seconds that a look waits for one call: a machine that does not answer costs two of them at most.
 inline constexpr double talos_look_seconds = 15;
+/// Seconds that `talosctl etcd snapshot` may take.
+inline constexpr double etcd_snapshot_seconds = 280;
 
 }  // namespace tbx
