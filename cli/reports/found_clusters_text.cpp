@@ -31,8 +31,8 @@ std::string nodes_text(const FoundCluster& cluster, const TextStyle& style) {
   const std::vector<std::string> names = names_by_tbx(cluster);
   const bool is_as_vms =
       std::ranges::equal(names, cluster.nodes, {}, {}, [](const FoundNode& node) { return node.machine.name; });
-  std::vector<NodeCells> rows{{"VM", "role", "name in Kubernetes", "address", "size"}};
-  if (!is_as_vms) rows.front().insert(rows.front().begin() + 1, "name in tbx");
+  std::vector<NodeCells> rows{{"VM", "role", "Kubernetes name", "address", "size"}};
+  if (!is_as_vms) rows.front().insert(rows.front().begin() + 1, "tbx name");
   for (std::size_t i = 0; i < names.size(); ++i) {
     rows.push_back(node_cells(cluster.nodes[i], is_as_vms ? "" : names[i]));
   }
