@@ -176,20 +176,21 @@ ExitCode give_back(const AdoptArguments& arguments, const Streams& streams) {
   return result->exit_code;
 }
 
-std::vector<Candidate> candidates_in(const FoundClusters& found, const HostState& host) {
+/// Prints all clusters, and returns those that tbx can take over.
+std::vector<Candidate> show_clusters(const FoundClusters& found, const HostState& host, const Streams& streams) {
+  std::vector<Adoption> adoptions;
   std::vector<Candidate> candidates;
   for (const FoundCluster& cluster : found.clusters) {
-    Adoption adoption = adoption_of(cluster, host);
-    if (adoption.obstacles.empty())
-      candidates.push_back({cluster, std::move(adoption.file), std::move(adoption.first_plan).value()});
+    const Adoption& adoption = adoptions.emplace_back(adoption_of(cluster, host));
+    if (adoption.obstacles.empty()) candidates.push_back({cluster, adoption.file, adoption.first_plan.value()});
   }
+  streams.out << found_clusters_text(found, adoptions, host, style_of(streams, streams.out_terminal)) << std::flush;
   return candidates;
 }
 
-/// What the user wants done with the clusters that he has just seen.
-ExitCode take_over_some(const FoundClusters& found, const HostState& host, const AdoptArguments& arguments,
+/// Takes over the clusters that the user agrees to.
+ExitCode take_over_some(const std::vector<Candidate>& candidates, const AdoptArguments& arguments,
                         const Streams& streams) {
-  const std::vector<Candidate> candidates = candidates_in(found, host);
   const bool is_agreed = arguments.question == Question::answered_yes;
   if (candidates.empty()) {
     say(streams, "tbx changed nothing. When the causes above are fixed, run tbx adopt again.");
@@ -242,8 +243,8 @@ ExitCode run_command(const AdoptArguments& arguments, Streams& streams) {
     say_error(streams, found.error());
     return ExitCode::failed;
   }
-  streams.out << found_clusters_text(*found, host, style_of(streams, streams.out_terminal)) << std::flush;
-  return found->clusters.empty() ? ExitCode::done : take_over_some(*found, host, arguments, streams);
+  const std::vector<Candidate> candidates = show_clusters(*found, host, streams);
+  return found->clusters.empty() ? ExitCode::done : take_over_some(candidates, arguments, streams);
 }
 
 }  // namespace tbx

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "cli/reports/left_behind_text.h"
-#include "engine/adopt/adoption.h"
 #include "engine/adopt/take_over.h"
 #include "engine/report/render_text.h"
 #include "specs/quantity.h"
@@ -49,9 +48,8 @@ std::string nodes_text(const FoundCluster& cluster, const TextStyle& style) {
   return text;
 }
 
-std::string cluster_text(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host,
-                         const TextStyle& style) {
-  const Adoption adoption = adoption_of(cluster, host);
+std::string cluster_text(const FoundCluster& cluster, const Adoption& adoption, const ScriptTraces& traces,
+                         const HostState& host, const TextStyle& style) {
   const FoundNode& first = cluster.nodes.front();
   std::string text;
   append_wrapped(text, "",
@@ -76,11 +74,12 @@ std::string cluster_text(const FoundCluster& cluster, const ScriptTraces& traces
 
 }  // namespace
 
-std::string found_clusters_text(const FoundClusters& found, const HostState& host, const TextStyle& style) {
+std::string found_clusters_text(const FoundClusters& found, const std::vector<Adoption>& adoptions,
+                                const HostState& host, const TextStyle& style) {
   std::string text = found.clusters.empty() ? "tbx found no Talos cluster that it could take over.\n" : "";
   ScriptTraces traces = found.traces;
-  for (const FoundCluster& cluster : found.clusters) {
-    text += (text.empty() ? "" : "\n") + cluster_text(cluster, traces, host, style);
+  for (std::size_t i = 0; i < found.clusters.size(); ++i) {
+    text += (text.empty() ? "" : "\n") + cluster_text(found.clusters[i], adoptions.at(i), traces, host, style);
     traces.hosts.clear();  // The lines tell no cluster: once is enough.
   }
   std::vector<ClosedMachine> closed = found.closed;
