@@ -17,10 +17,6 @@ tl::unexpected<Error> cancelled(const Op& op) {
   return failure(ErrorKind::cancelled, fmt::format("{} was cancelled", id_of(op)));
 }
 
-tl::unexpected<Error> in_vain(const Op& op, const std::string& what) {
-  return failure(ErrorKind::timed_out, fmt::format("{} did not finish in time: {}", describe(op), what));
-}
-
 }  // namespace
 
 void SimProvider::observe(const ClusterSpec& wanted, const Scope& scope, Observed& found,
@@ -83,7 +79,7 @@ Status SimProvider::wait_for(const Op& op, const ApplyContext& context, const Se
     }
     double next = next_happening(simulation_.file().live());
     if (simulation_.world().clock.now_seconds >= deadline || (simulation_.is_all_simulated() && next > deadline)) {
-      return in_vain(op, state.what);
+      return failure(ErrorKind::timed_out, "the time ran out: " + state.what);
     }
     Status gone_on = simulation_.is_all_simulated() ? simulation_.go_on(next) : simulation_.catch_up_with_wall_clock();
     if (!gone_on) {

@@ -85,9 +85,7 @@ TEST(LearnMachines, AWaitKnowsOfAMachineThatWasJustStarted) {
   const ApplyContext context{mixed.spec, found, [](const std::string&) {}};
   const Status waited = mixed.simulated.front()->apply(AwaitTalos{"demo-worker-01"}, context, {});
   ASSERT_FALSE(waited);
-  EXPECT_EQ(waited.error().message,
-            "wait for Talos on demo-worker-01 to run did not finish in time: Talos is in maintenance mode, and waits "
-            "for its machine config");
+  EXPECT_EQ(waited.error().message, "the time ran out: Talos is in maintenance mode, and waits for its machine config");
 }
 
 TEST(LearnMachines, WhatAnActionSawOfOtherMachinesMayBeOlderThanTheirStart) {
