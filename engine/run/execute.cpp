@@ -15,6 +15,7 @@ namespace {
 struct Attempts {
   int count = 0;
   double first_started_at = 0;
+  std::string waiting_for;  ///< what the running attempt reported last
 };
 
 class Execution {
@@ -85,6 +86,7 @@ class Execution {
   void start(ActionId id) {
     const Op& op = plan_.actions[id].op;
     double deadline = attempts_[id].count == 1 ? deadline_of(op, options_) : remaining_seconds(id);
+    attempts_[id].waiting_for.clear();
     tell(ActionStarted{id, attempts_[id].count, deadline});
     runner_.start({id, op, deadline}, found_);
   }
@@ -105,7 +107,10 @@ class Execution {
     schedule_.succeed(id);
   }
 
-  void handle(const WaitingFor& waiting) { tell(ActionWaiting{waiting.action, waiting.what}); }
+  void handle(const WaitingFor& waiting) {
+    const std::string before = std::exchange(attempts_[waiting.action].waiting_for, waiting.what);
+    if (waiting.what != before) tell(ActionWaiting{waiting.action, waiting.what});
+  }
 
   void handle(const TimePassed&) {}
 

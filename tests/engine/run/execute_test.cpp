@@ -200,9 +200,11 @@ TEST(Execute, GivesAProviderTheDeadlineThatTheRunCounts) {
   EXPECT_DOUBLE_EQ(deadline_of(StopMachine{"a", ""}, context), 20);
 }
 
-TEST(Execute, TellsWhatAnActionWaitsFor) {
-  ScriptedRunner runner([](const Job&, int) -> Behaviour { return {10, {}, "etcd is preparing"}; });
-  EXPECT_EQ(run(starts(1), runner).events.count("5 waiting start-machine/m0: etcd is preparing"), 1);
+TEST(Execute, ReportsWhatAnActionWaitsForOnlyWhenItChanges) {
+  ScriptedRunner runner([](const Job&, int) -> Behaviour { return {10, {}, {"0 ready", "0 ready", "1 ready"}}; });
+  const Told result = run(starts(1), runner);
+  EXPECT_EQ(result.events.count("5 waiting start-machine/m0: 0 ready"), 1);
+  EXPECT_EQ(result.events.count("5 waiting start-machine/m0: 1 ready"), 1);
 }
 
 TEST(Execute, FinishesWhatRunsAfterTheFirstInterrupt) {

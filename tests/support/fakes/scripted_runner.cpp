@@ -25,9 +25,8 @@ void ScriptedRunner::start(Job job, const Observed& found) {
     behaviour.seconds = job.deadline_seconds;
     behaviour.status = failure(ErrorKind::timed_out, "past its deadline");
   }
-  if (!behaviour.waits_for.empty()) {
-    due_.emplace(now_ + behaviour.seconds / 2,
-                 std::pair(job.action, RunnerEvent(WaitingFor{job.action, behaviour.waits_for})));
+  for (const std::string& what : behaviour.waits_for) {
+    due_.emplace(now_ + behaviour.seconds / 2, std::pair(job.action, RunnerEvent(WaitingFor{job.action, what})));
   }
   due_.emplace(now_ + behaviour.seconds, std::pair(job.action, RunnerEvent(Completion{job.action, behaviour.status})));
 }

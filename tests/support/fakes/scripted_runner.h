@@ -16,7 +16,7 @@ namespace tbx::test {
 struct Behaviour {
   double seconds = 1;
   Status status = {};
-  std::string waits_for = {};  ///< told half-way
+  std::vector<std::string> waits_for = {};  ///< reported half-way, one after the other
 };
 
 class ScriptedRunner : public Runner {
