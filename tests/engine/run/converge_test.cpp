@@ -20,6 +20,7 @@ using test::ScriptedRunner;
 struct World {
   std::set<std::string> running;
   std::set<std::string> foreign;
+  std::string address;   ///< what DHCP gave each machine; empty: nothing
   int hidden_looks = 0;  ///< so many looks from now on fail
   int looks = 0;
   int stopped_look = 0;  ///< during this one, counted from 1, somebody stops the loop; 0: nobody does
@@ -46,10 +47,11 @@ class HostOfWorld : public Provider {
   Status apply(const Op&, const ApplyContext&, std::stop_token) override { return {}; }
 
  private:
-  static Machine machine(const std::string& name, const std::string& cluster) {
+  Machine machine(const std::string& name, const std::string& cluster) const {
     Machine machine;
     machine.name = name;
     machine.mark.cluster = cluster;
+    machine.dhcp_address = world_.address;
     return machine;
   }
 
@@ -278,6 +280,17 @@ TEST_F(Converge, EndsUnobservableWhenTheSecondLookStaysBlind) {
   EXPECT_TRUE(runner.started.empty());
   ASSERT_EQ(result.errors.size(), 1U);
   EXPECT_EQ(result.errors[0].error.message, "Hyper-V could not be checked: hidden");
+}
+
+TEST_F(Converge, EndsUnobservableWhenTalosIsSilentAndFailedWhenTheMachineGetsNoAddress) {
+  Plan waits = test::plan_of({AwaitAddress{"a"}});
+  waits.unknown = {{System::talos, "a does not answer"}};
+  const auto planner = [&](const ClusterSpec&, const Observed&) { return waits; };
+  answers = [](const std::string&, int) -> Status { return failure(ErrorKind::timed_out, "no answer"); };
+  world.running = {"a"};
+  EXPECT_EQ(run(planner).exit_code, ExitCode::failed);
+  world.address = "172.20.0.5";
+  EXPECT_EQ(run(planner).exit_code, ExitCode::unobservable);
 }
 
 TEST_F(Converge, EndsInterrupted) {
