@@ -6,8 +6,13 @@
 
 namespace tbx {
 
+bool needs_no_escapes(std::string_view text) {
+  return std::ranges::all_of(
+      text, [](char letter) { return letter >= ' ' && letter < 0x7f && letter != '"' && letter != '\\'; });
+}
+
 std::string json_text(std::string_view text) {
-  if (std::ranges::all_of(text, stands_for_itself)) {
+  if (needs_no_escapes(text)) {
     std::string quoted;
     quoted.reserve(text.size() + 2);
     return quoted.append(1, '"').append(text).append(1, '"');

@@ -7,10 +7,8 @@
 
 namespace tbx {
 
-/// In a JSON string, without an escape. Of those beyond ASCII none does here.
-constexpr bool stands_for_itself(char letter) {
-  return letter >= ' ' && letter < 0x7f && letter != '"' && letter != '\\';
-}
+/// Whether the text can stand between the quotes of a JSON string as it is. False for any text beyond ASCII.
+bool needs_no_escapes(std::string_view text);
 
 std::string json_text(std::string_view text);
 std::string json_text(std::int64_t number);

@@ -13,7 +13,7 @@ namespace {
 bool is_plain_scalar(std::string_view json) {
   if (json == "null" || json == "true" || json == "false") return true;
   if (json.size() >= 2 && json.front() == '"' && json.back() == '"') {
-    return std::all_of(json.begin() + 1, json.end() - 1, stands_for_itself);
+    return needs_no_escapes(json.substr(1, json.size() - 2));
   }
   const bool leading_zero = json.size() > 1 && json.front() == '0';
   return !json.empty() && !leading_zero &&
@@ -23,7 +23,7 @@ bool is_plain_scalar(std::string_view json) {
 }  // namespace
 
 void append_json_string(std::string& out, std::string_view text) {
-  if (std::all_of(text.begin(), text.end(), stands_for_itself)) {
+  if (needs_no_escapes(text)) {
     ((out += '"') += text) += '"';
   } else {
     out += nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

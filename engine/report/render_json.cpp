@@ -225,7 +225,7 @@ std::string plan_to_json(const Plan& plan, const PlanDigests& digests, const Tim
   append_field(out, "spec_digest", digests.spec_digest);
   append_field(out, "observed_digest", digests.observed_digest);
   append_key(out, "estimate_s");
-  append_json(out, simulated_makespan(plan));
+  append_json(out, shown != nullptr ? shown->total_seconds : simulated_makespan(plan));
   append_key(out, "lower_bound_s");
   append_json(out, makespan_lower_bound(plan));
   out += ",\n \"actions\": ";
