@@ -21,6 +21,7 @@ Schedule::Schedule(const Plan& plan, int parallel)
   for (const ActionId after : dependants_.all()) ++waiting_on_[after];
   block();
   for (ActionId action = 0; action < states_.size(); ++action) {
+    if (std::ranges::find(kinds_, kind_of(action)) == kinds_.end()) kinds_.push_back(kind_of(action));
     if (states_[action] == State::waiting && waiting_on_[action] == 0) {
       make_ready(action);
     }
@@ -60,7 +61,7 @@ std::optional<ActionId> Schedule::next() {
     return std::nullopt;
   }
   std::optional<std::size_t> best;
-  for (std::size_t kind = 0; kind < kind_count; ++kind) {
+  for (const std::size_t kind : kinds_) {
     if (!ready_[kind].empty() && has_room(kind) && (!best || ready_[*best].top() < ready_[kind].top())) {
       best = kind;
     }
