@@ -38,7 +38,7 @@ void append_without_own(std::string& out, std::string_view text, std::string_vie
   for (std::size_t at = 0; at < text.size(); at = std::max(at + 1, copied)) {
     if (text[at] == own_name.front() && text.substr(at).starts_with(own_name)) {
       leave_out(at, at + own_name.size(), '\1');
-    } else if (const std::size_t end = is_of_an_address(text[at]) ? end_of_address(text, at) : at; end != at) {
+    } else if (const std::size_t end = end_of_address(text, at); end != at) {
       leave_out(at, end, '\2');
     }
   }
