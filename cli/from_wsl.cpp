@@ -41,7 +41,7 @@ namespace fs = std::filesystem;
 /// Set for tbx.exe alone. A program of Linux with that name, such as a copy of this one, would start itself for ever.
 constexpr const char* started_by_wsl = "TBX_STARTED_BY_WSL";
 
-bool is_set(const char* name) { return !read_environment(name).value_or("").empty(); }
+bool has_variable(const char* name) { return !read_environment(name).value_or("").empty(); }
 
 std::string text_in(const fs::path& file) {
   std::ifstream stream(file, std::ios::binary);
@@ -49,7 +49,7 @@ std::string text_in(const fs::path& file) {
 }
 
 /// sudo takes the variable away; the kernel's name stays.
-bool is_wsl() { return is_set("WSL_DISTRO_NAME") || text_in("/proc/version").find("WSL2") != std::string::npos; }
+bool is_wsl() { return has_variable("WSL_DISTRO_NAME") || text_in("/proc/version").find("WSL2") != std::string::npos; }
 
 /// Whether a command looks at this computer's Hyper-V. The others need only files, and work here as well.
 bool needs_host(const Arguments& arguments) {
@@ -208,12 +208,12 @@ class PrivateFolder {
 
 std::optional<int> run_by_windows(const std::vector<std::string>& words, const Streams& streams) {
   // Whoever names a PowerShell has tbx of Linux call it.
-  if (words.empty() || is_set("TBX_POWERSHELL") || is_set(started_by_wsl) || !is_wsl()) return {};
+  if (words.empty() || has_variable("TBX_POWERSHELL") || has_variable(started_by_wsl) || !is_wsl()) return {};
   const auto arguments = parse_arguments(words);
   if (!arguments || !needs_host(*arguments)) return {};
   const fs::path file = find_in_path("tbx.exe");
   if (file.empty()) {
-    if (is_set("WSL_DISTRO_NAME")) {
+    if (has_variable("WSL_DISTRO_NAME")) {
       say_warning(streams, "from WSL, tbx manages Hyper-V through tbx.exe: copy it into a folder of Windows' PATH");
     }
     return {};

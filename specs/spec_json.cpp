@@ -72,7 +72,8 @@ std::string to_canonical_json(const ClusterSpec& spec) {
 tl::expected<ClusterSpec, std::string> from_canonical_json(std::string_view text) {
   try {
     const json document = json::parse(text);
-    auto spec = document.get<ClusterSpec>();
+    ClusterSpec spec;
+    from_json(document, spec);
     spec.starts_from_iso = document.value("starts_from_iso", false);
     spec.network.has_own_switch = document.at("network").value("has_own_switch", false);
     document.value("protected_empty_pools", json::array()).get_to(spec.protected_empty_pools);

@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string short_id(const std::string& commit) {
+std::string short_commit(const std::string& commit) {
   constexpr std::size_t digits = 8;
   return commit.substr(0, digits);
 }
@@ -73,8 +73,9 @@ void FollowedBranch::fetch(WatchState& state, const WatchTime& time) const {
       message_of(MessageKind::history_rewritten, Urgency::notice,
                  fmt::format("{}: the history of the branch {} was rewritten, and tbx watch follows the new one",
                              state.cluster, git_.branch()));
-  message.things = {{short_id(*newest),
-                     fmt::format("no longer contains {}, the last commit that tbx watch saw there", short_id(before))}};
+  message.things = {
+      {short_commit(*newest),
+       fmt::format("no longer contains {}, the last commit that tbx watch saw there", short_commit(before))}};
   tell(state, std::move(message), time.now_seconds);
 }
 
@@ -109,7 +110,7 @@ WantedFile FollowedBranch::wanted(const std::string& commit, LoadedSpec loaded,
   return {.secrets = std::move(secrets),
           .loaded = std::move(loaded),
           .version = commit,
-          .title = fmt::format("commit {}{}", short_id(commit), subject.empty() ? "" : " (" + subject + ")")};
+          .title = fmt::format("commit {}{}", short_commit(commit), subject.empty() ? "" : " (" + subject + ")")};
 }
 
 void FollowedBranch::remove_others(const std::string& commit) const {
@@ -137,7 +138,7 @@ std::optional<WantedFile> FollowedBranch::newest(const WatchArguments& arguments
     branch.rejected = branch.commit;
     Message message = message_of(MessageKind::file_rejected, Urgency::warning,
                                  fmt::format("{}: commit {} can't be used: {} has a mistake", state.cluster,
-                                             short_id(branch.commit), git_.file()));
+                                             short_commit(branch.commit), git_.file()));
     for (const Problem& problem : loaded.problems) {
       if (problem.severity == Problem::error) message.things.push_back({problem.file, problem.message});
     }

@@ -15,7 +15,7 @@ namespace {
 constexpr const char* another_cluster = "(another cluster)";
 
 /// Whether a VM or a folder has such a name as the cluster's nodes have: one of another owner stands in their way.
-bool is_named_like_a_node(const std::string& name, const std::string& cluster) {
+bool has_prefix_of_cluster(const std::string& name, const std::string& cluster) {
   return name.starts_with(cluster + "-");
 }
 
@@ -28,7 +28,7 @@ std::optional<Machine> known_of_stranger(const Machine& machine, const std::stri
     known.mark.cluster = another_cluster;
     known.mark.node_subnet = machine.mark.node_subnet;
   }
-  if (is_named_like_a_node(machine.name, cluster)) {
+  if (has_prefix_of_cluster(machine.name, cluster)) {
     known.name = machine.name;
     known.id = machine.id;
   }
@@ -54,7 +54,7 @@ std::vector<Machine> without_strangers(const std::vector<Machine>& machines, con
 Observed shareable(Observed found, const std::string& cluster) {
   found.host.machines = without_strangers(found.host.machines, cluster);
   std::erase_if(found.host.disks, [&](const Disk& disk) {
-    return disk.mark.cluster.empty() ? !is_named_like_a_node(disk.node, cluster) : disk.mark.cluster != cluster;
+    return disk.mark.cluster.empty() ? !has_prefix_of_cluster(disk.node, cluster) : disk.mark.cluster != cluster;
   });
   std::erase_if(found.host.images, [&](const std::string& image) {
     return is_image_cache(image) && !image.starts_with("images-" + cluster + "-");

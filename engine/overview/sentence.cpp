@@ -22,18 +22,18 @@ std::string short_name(const Overview& overview, const ThingOverview& thing) {
                                                                                    : thing.name);
 }
 
-struct Words {
+struct WordsForKind {
   ThingKind kind;
   std::string_view noun;
   std::string_view one;   ///< after one name
   std::string_view many;  ///< after several
 };
 
-constexpr std::array<Words, 3> all_words{{{ThingKind::node, "node", "is not Ready", "are not Ready"},
-                                          {ThingKind::addon, "addon", "is not ready", "are not ready"},
-                                          {ThingKind::route, "route", "does not answer", "do not answer"}}};
+constexpr std::array<WordsForKind, 3> all_words{{{ThingKind::node, "node", "is not Ready", "are not Ready"},
+                                                 {ThingKind::addon, "addon", "is not ready", "are not ready"},
+                                                 {ThingKind::route, "route", "does not answer", "do not answer"}}};
 
-std::string listed(const std::vector<std::string>& names, const Words& words, std::string_view one,
+std::string listed(const std::vector<std::string>& names, const WordsForKind& words, std::string_view one,
                    std::string_view many) {
   if (names.empty()) return "";
   if (names.size() == 1) return fmt::format(" {} {}.", names[0], one);
@@ -43,7 +43,7 @@ std::string listed(const std::vector<std::string>& names, const Words& words, st
 
 /// Nodes come first: while one is away, addons and routes often only follow from it.
 std::string trouble_of(const Overview& overview) {
-  for (const Words& words : all_words) {
+  for (const WordsForKind& words : all_words) {
     std::vector<std::string> ill;
     std::vector<std::string> missing;
     for (const ThingOverview& thing : overview.things) {

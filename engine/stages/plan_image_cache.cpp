@@ -15,7 +15,7 @@ namespace tbx {
 
 namespace {
 
-constexpr std::size_t digits = 8;
+constexpr std::size_t digits_of_hash = 8;
 
 std::string kubernetes_of(const ClusterSpec& wanted, const Foundation& base) {
   return wanted.kubernetes_version.empty() ? default_kubernetes_version(base.talos_version) : wanted.kubernetes_version;
@@ -31,7 +31,7 @@ std::string name_for_this_file(const Planning& planning, const Foundation& base)
     wishes += fmt::format("\n{} {} {} {} {}", addon.name, addon.repo, addon.chart, addon.version,
                           mask_secrets(addon.values, nullptr));
   }
-  return beginning_of_name(wanted) + sha256_hex(wishes).substr(0, digits);
+  return beginning_of_name(wanted) + sha256_hex(wishes).substr(0, digits_of_hash);
 }
 
 /// Whether the node's running config switches the image cache on.
@@ -51,7 +51,7 @@ bool lets_go_of_medium(std::string_view talos_version) {
 std::string image_cache_at_hand(const Planning& planning, const Foundation& base) {
   const std::string beginning = beginning_of_name(planning.wanted);
   const auto is_its = [&](const std::string& image) {
-    return image.starts_with(beginning) && image.size() == beginning.size() + digits;
+    return image.starts_with(beginning) && image.size() == beginning.size() + digits_of_hash;
   };
   const std::vector<std::string>& images = planning.found.host.images;
   const auto any = std::ranges::find_if(images, is_its);

@@ -11,9 +11,9 @@
 namespace tbx {
 namespace {
 
-constexpr std::size_t most_fields = 3;     // of one thing in a message
-constexpr std::size_t longest_text = 300;  // columns
-constexpr std::size_t longest_value = 40;  // columns
+constexpr std::size_t most_fields = 3;        // of one thing in a message
+constexpr std::size_t longest_trouble = 300;  // columns
+constexpr std::size_t longest_value = 40;     // columns
 
 /// Follows from a restart of the host, from another network, or from other trouble.
 bool is_address_field(const DriftedField& field) {
@@ -43,7 +43,7 @@ class Troubles {
 
 void append_sentence(Trouble& trouble, const std::string& sentence) {
   static const TextStyle plain;
-  trouble.text = shortened(trouble.text.empty() ? sentence : trouble.text + "; " + sentence, longest_text, plain);
+  trouble.text = shortened(trouble.text.empty() ? sentence : trouble.text + "; " + sentence, longest_trouble, plain);
 }
 
 /// What the file has asked for since the last apply waits, and is no trouble.

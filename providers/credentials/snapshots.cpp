@@ -17,7 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Of a name as next_snapshot gives them.
-std::optional<int> number_of(const std::string& name) {
+std::optional<int> snapshot_number(const std::string& name) {
   std::size_t end = name.find("-before-");
   int number = 0;
   auto [rest, error] = std::from_chars(name.data(), name.data() + std::min(end, name.size()), number);
@@ -30,7 +30,7 @@ std::vector<std::pair<int, fs::path>> numbered_snapshots(const fs::path& folder)
   std::vector<std::pair<int, fs::path>> found;
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
-    if (auto number = number_of(entry.path().filename().string())) {
+    if (auto number = snapshot_number(entry.path().filename().string())) {
       found.emplace_back(*number, entry.path());
     }
   }

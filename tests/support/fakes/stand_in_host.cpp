@@ -20,7 +20,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::vector<std::string> lines_of(const fs::path& file) {
+std::vector<std::string> lines_of_file(const fs::path& file) {
   std::ifstream stream(file);
   std::vector<std::string> lines;
   for (std::string line; std::getline(stream, line);) lines.push_back(line);
@@ -90,14 +90,14 @@ std::string StandInHost::control(const std::vector<std::string>& words) const { 
 std::string StandInHost::selfcheck() const { return run("selfcheck.ps1", {}, 120); }
 
 std::vector<std::string> StandInHost::command_lines() const {
-  std::vector<std::string> lines = lines_of(folder_ / "command_lines.log");
+  std::vector<std::string> lines = lines_of_file(folder_ / "command_lines.log");
   std::erase_if(lines, [](const std::string& line) { return line.find("/tests/hyperv_host/") != std::string::npos; });
   return lines;
 }
 
 std::vector<StandInHost::Request> StandInHost::requests() const {
   std::vector<Request> requests;
-  for (const std::string& line : lines_of(folder_ / "requests.log")) {
+  for (const std::string& line : lines_of_file(folder_ / "requests.log")) {
     const auto request = nlohmann::json::parse(line, nullptr, false);
     EXPECT_TRUE(request.is_object()) << "a request that is none: " << line;
     const std::string script = request.value("script", "");
@@ -114,11 +114,11 @@ void StandInHost::forget_requests() const {
 void StandInHost::kill_asker_after(int lines) const { std::ofstream(folder_ / "kill_after") << lines; }
 
 void StandInHost::await_rest() const {
-  const std::vector<std::string> process = lines_of(folder_ / "process");
+  const std::vector<std::string> process = lines_of_file(folder_ / "process");
   if (process.empty()) return;
   const fs::path status = fs::path("/proc") / process.front() / "stat";
   const auto lives = [&] {
-    const std::vector<std::string> lines = lines_of(status);
+    const std::vector<std::string> lines = lines_of_file(status);
     return !lines.empty() && lines.front().find(") Z ") == std::string::npos;
   };
   for (int patience = 1000; patience > 0 && lives(); --patience) {
