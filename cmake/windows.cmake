@@ -22,6 +22,8 @@ function(tbx_add_windows_options target)
   if(CMAKE_CROSSCOMPILING)
     # The libraries' assertions name their files: without the folder of whoever compiled them.
     target_compile_options(${target} INTERFACE "-ffile-prefix-map=${CMAKE_FIND_ROOT_PATH}/=")
+    # By default zig writes debug information, which the linker throws away, and adds UBSan to what is not optimised.
+    target_compile_options(${target} INTERFACE -g0 -fno-sanitize=undefined)
   endif()
   if(MSVC)
     target_compile_definitions(${target} INTERFACE _WIN32_WINNT=0x0A00 _CRT_SECURE_NO_WARNINGS)
