@@ -30,10 +30,15 @@ include(embed)
 # What is included where: specs <- engine <- providers <- cli (tests/tidy_test.cpp holds it).
 set_source_files_properties(specs/versions/version.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS "TBX_VERSION=\"${PROJECT_VERSION}\"")
-tbx_library(specs specs specs/*)
+tbx_library(specs fast specs specs/*)
 target_link_libraries(tbx_specs ${tbx_specs_scope} tbx_libraries)
 tbx_embed(tbx_specs)
-tbx_library(engine engine/*)
+set(beside_planner adopt drift explain health overview page run saved watch)  # their speed matters little
+list(TRANSFORM beside_planner PREPEND engine/)
+tbx_library(engine_small small ${beside_planner})
+target_link_libraries(tbx_engine_small PUBLIC tbx_specs)
+tbx_library(engine fast engine/* EXCEPT ${beside_planner})
+target_sources(tbx_engine PRIVATE $<TARGET_OBJECTS:tbx_engine_small>)
 target_link_libraries(tbx_engine ${tbx_engine_scope} tbx_specs)
 
 # spdlog without the copy of fmt that it brings.
@@ -41,7 +46,7 @@ set_source_files_properties(providers/local/call_log.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS SPDLOG_FMT_EXTERNAL)
 set(shared_rooms process local credentials kubectl powershell)  # what several providers use
 list(TRANSFORM shared_rooms PREPEND providers/ OUTPUT_VARIABLE shared_folders)
-tbx_library(providers providers ${shared_folders})
+tbx_library(providers small providers ${shared_folders})
 target_link_libraries(tbx_providers ${tbx_providers_scope} tbx_engine ZLIB::ZLIB)
 if(TARGET Boost::filesystem)
   target_link_libraries(tbx_providers ${tbx_providers_scope} Boost::filesystem)
@@ -60,7 +65,11 @@ set(providers)
 foreach(folder IN LISTS provider_folders)
   get_filename_component(provider "${folder}" NAME)
   if(IS_DIRECTORY "${folder}" AND NOT provider IN_LIST shared_rooms)
-    tbx_library(${provider} providers/${provider} providers/${provider}/*)
+    set(goal small)
+    if(provider MATCHES "^(sim|downloads)$")  # they compute: worlds, and disk images
+      set(goal fast)
+    endif()
+    tbx_library(${provider} ${goal} providers/${provider} providers/${provider}/*)
     target_link_libraries(tbx_${provider} ${tbx_${provider}_scope} tbx_providers)
     list(APPEND providers tbx_${provider})
   endif()
@@ -68,11 +77,12 @@ endforeach()
 target_link_libraries(tbx_downloads PUBLIC tbx_zstd)
 target_link_libraries(tbx_images PUBLIC tbx_archive ZLIB::ZLIB)
 
-tbx_library(cli cli cli/* cli/*/* EXCEPT cli/main.cpp)
+tbx_library(cli small cli cli/* cli/*/* EXCEPT cli/main.cpp)
 target_link_libraries(tbx_cli ${tbx_cli_scope} ${providers} tbx_providers CLI11::CLI11)
 
 if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp")
-  add_executable(tbx cli/main.cpp)
+  # Of a template that several libraries compile, the linker keeps the first copy: that should be a fast one.
+  add_executable(tbx $<TARGET_OBJECTS:tbx_engine> cli/main.cpp)
   target_link_libraries(tbx PRIVATE tbx_cli tbx_options tbx_sanitizer)
   if(WIN32)
     tbx_add_resources(tbx)

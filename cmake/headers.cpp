@@ -1,1 +1,1 @@
-// Empty: tbx_headers needs a source, and exists only for the precompiled header that all libraries share.
+// Empty: a target needs a source, even one that exists only for the precompiled header that libraries share.

@@ -25,6 +25,14 @@ if(TBX_SANITIZE)
   target_compile_options(tbx_sanitizer INTERFACE -Wno-error)
   add_link_options(-fsanitize=${TBX_SANITIZE})
 endif()
+# A library is optimised to be fast or to be small. Code that spends its time waiting for programs or people gains nothing
+# from -O2, which takes g++ much longer.
+add_library(tbx_fast INTERFACE)
+add_library(tbx_small INTERFACE)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT TBX_SANITIZE)
+  # With -Os, g++ takes checked values of std::optional for uninitialised (GCC bug 80635).
+  target_compile_options(tbx_small INTERFACE "$<$<CONFIG:Release>:-Os;-Wno-maybe-uninitialized>")
+endif()
 if(TBX_PRECOMPILE)
   # What ccache needs, so that a file which uses a precompiled header can be served from the cache.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -34,6 +42,14 @@ if(TBX_PRECOMPILE)
   endif()
 endif()
 
+if(TBX_UNITY)
+  # A compiler needs up to 1.5 GB for such a unit: no more of them run at once than the memory holds.
+  cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
+  math(EXPR compilers "(${megabytes} + 1499) / 1500")
+  set_property(GLOBAL APPEND PROPERTY JOB_POOLS compilers=${compilers})
+  set(CMAKE_JOB_POOL_COMPILE compilers)
+endif()
+
 # tbx_precompile(TARGET HEADER ...): the headers that most files of the target include anyway.
 function(tbx_precompile target)
   if(TBX_PRECOMPILE)
@@ -41,7 +57,7 @@ function(tbx_precompile target)
   endif()
 endfunction()
 
-# tbx_unite(VARIABLE NAME SOURCE ...): sources that include sixteen others each, by their names in the tree. CMake's own unity
+# tbx_unite(VARIABLE NAME SOURCE ...): sources that include up to 32 others each, by their names in the tree. CMake's own unity
 # builds name the folder of the clone in them, and no other clone could use what is compiled then.
 function(tbx_unite variable name)
   set(sources)
@@ -56,14 +72,19 @@ function(tbx_unite variable name)
     endif()
   endforeach()
   list(LENGTH includes count)
+  set(size 32)
+  if(count GREATER size)  # units of equal size
+    math(EXPR units "(${count} + ${size} - 1) / ${size}")
+    math(EXPR size "(${count} + ${units} - 1) / ${units}")
+  endif()
   set(first 0)
   while(first LESS count)
-    list(SUBLIST includes ${first} 16 text)
+    list(SUBLIST includes ${first} ${size} text)
     list(JOIN text "" text)
     set(file "${CMAKE_BINARY_DIR}/united/${name}_${first}.cpp")
     file(CONFIGURE OUTPUT "${file}" CONTENT "${text}" @ONLY)
     list(APPEND sources "${file}")
-    math(EXPR first "${first} + 16")
+    math(EXPR first "${first} + ${size}")
   endwhile()
   set(${variable} ${sources} PARENT_SCOPE)
 endfunction()
@@ -92,25 +113,26 @@ function(tbx_join_tests variable)
   set(${variable} ${joined} PARENT_SCOPE)
 endfunction()
 
-# tbx_library(NAME FOLDER ... [EXCEPT FILE]): library tbx_NAME of all sources right in these folders, whose names may hold
-# wildcards. Without sources it is an interface library. Sets tbx_NAME_scope to PUBLIC or INTERFACE, for
+# tbx_library(NAME fast|small FOLDER ... [EXCEPT PATH ...]): library tbx_NAME of all sources right in these folders, whose names
+# may hold wildcards. Without sources it is an interface library. Sets tbx_NAME_scope to PUBLIC or INTERFACE, for
 # target_link_libraries.
-function(tbx_library name)
+function(tbx_library name goal)
   cmake_parse_arguments(arg "" "" "EXCEPT" ${ARGN})
   list(TRANSFORM arg_UNPARSED_ARGUMENTS PREPEND "${CMAKE_SOURCE_DIR}/")
   list(TRANSFORM arg_UNPARSED_ARGUMENTS APPEND "/*.cpp")
   file(GLOB sources CONFIGURE_DEPENDS ${arg_UNPARSED_ARGUMENTS})
-  foreach(file IN LISTS arg_EXCEPT)
-    list(REMOVE_ITEM sources "${CMAKE_SOURCE_DIR}/${file}")
+  foreach(path IN LISTS arg_EXCEPT)
+    file(GLOB inside "${CMAKE_SOURCE_DIR}/${path}/*.cpp")
+    list(REMOVE_ITEM sources "${CMAKE_SOURCE_DIR}/${path}" ${inside})
   endforeach()
   if(sources)
     if(TBX_UNITY)
       tbx_unite(sources ${name} ${sources})
     endif()
     add_library(tbx_${name} STATIC ${sources})
-    target_link_libraries(tbx_${name} PRIVATE tbx_options tbx_sanitizer)
-    if(TBX_PRECOMPILE AND TARGET tbx_headers)
-      target_precompile_headers(tbx_${name} REUSE_FROM tbx_headers)
+    target_link_libraries(tbx_${name} PRIVATE tbx_options tbx_sanitizer tbx_${goal})
+    if(TBX_PRECOMPILE)
+      target_precompile_headers(tbx_${name} REUSE_FROM tbx_${goal}_headers)
       target_link_libraries(tbx_${name} PRIVATE $<TARGET_NAME_IF_EXISTS:tbx_json_templates>)
     endif()
     set(tbx_${name}_scope PUBLIC PARENT_SCOPE)
@@ -120,15 +142,17 @@ function(tbx_library name)
   endif()
 endfunction()
 
-# One precompiled header for all libraries: compiled once, used by each of them. It holds the project's own
-# headers that most files read, too; what a file may include is checked without it (tests, lint).
+# One precompiled header for the fast libraries, and one for the small ones. It holds the project's own headers that most
+# files read, too; what a file may include is checked without it (tests, lint).
 if(TBX_PRECOMPILE)
-  add_library(tbx_headers OBJECT "${CMAKE_SOURCE_DIR}/cmake/headers.cpp")
-  target_link_libraries(tbx_headers PRIVATE tbx_options tbx_sanitizer tbx_libraries)
-  tbx_precompile(tbx_headers <fmt/format.h> <nlohmann/json.hpp> <tl/expected.hpp> <algorithm> <functional> <map>
-                 <optional> <set> <string> <variant> <vector> <engine/plan/plan.h> <engine/run/provider.h>)
+  foreach(goal fast small)
+    add_library(tbx_${goal}_headers OBJECT "${CMAKE_SOURCE_DIR}/cmake/headers.cpp")
+    target_link_libraries(tbx_${goal}_headers PRIVATE tbx_options tbx_sanitizer tbx_${goal} tbx_libraries)
+    tbx_precompile(tbx_${goal}_headers <fmt/format.h> <nlohmann/json.hpp> <tl/expected.hpp> <algorithm> <functional> <map>
+                   <optional> <set> <string> <variant> <vector> <engine/plan/plan.h> <engine/run/provider.h>
+                   $<$<CXX_COMPILER_ID:GNU>:<cmake/json_templates.h$<ANGLE-R>>)
+  endforeach()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    tbx_precompile(tbx_headers <cmake/json_templates.h>)
     add_library(tbx_json_templates STATIC "${CMAKE_SOURCE_DIR}/cmake/json_templates.cpp")
     target_link_libraries(tbx_json_templates PRIVATE tbx_options tbx_sanitizer tbx_libraries)
   endif()
