@@ -1,7 +1,9 @@
 #include "engine/plan/plan_builder.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <functional>
+#include <limits>
 #include <string_view>
 #include <unordered_map>
 
@@ -63,6 +65,11 @@ ForeseenFacts facts_of(const Draft& draft) {
     facts.talos = *draft.talos;
   }
   return facts;
+}
+
+void sort_by_waiting_action(std::vector<Dependency>& edges) {
+  constexpr int bits = std::numeric_limits<ActionId>::digits;
+  std::ranges::sort(edges, {}, [](const Dependency& edge) { return std::uint64_t{edge.after} << bits | edge.before; });
 }
 
 }  // namespace
@@ -141,7 +148,7 @@ void PlanBuilder::unknown(System system, std::string reason) {
 }
 
 Plan PlanBuilder::finish() && {
-  std::ranges::sort(edges_, {}, [](const Dependency& edge) { return std::pair(edge.after, edge.before); });
+  sort_by_waiting_action(edges_);
   auto repeated = std::ranges::unique(edges_);
   edges_.erase(repeated.begin(), repeated.end());
   auto order = run_order(actions_.size(), edges_);
@@ -168,7 +175,7 @@ Plan PlanBuilder::finish() && {
   for (Dependency& edge : plan_.dependencies) {
     edge = {new_id[edge.before], new_id[edge.after]};
   }
-  std::ranges::sort(plan_.dependencies, {}, [](const Dependency& edge) { return std::pair(edge.after, edge.before); });
+  sort_by_waiting_action(plan_.dependencies);
   mark_blocked();
   return std::move(plan_);
 }

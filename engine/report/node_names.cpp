@@ -1,6 +1,6 @@
 // Names that end in a number: their order, their ranges, and leaving them out where a heading has said them.
+#include <algorithm>
 #include <array>
-#include <charconv>
 
 #include <fmt/format.h>
 
@@ -17,11 +17,13 @@ struct NumberedName {
 
 NumberedName numbered(std::string_view name) {
   constexpr std::size_t most_digits = 18;
+  const std::size_t first = name.size() - std::min(name.size(), most_digits);
   std::size_t start = name.size();
-  while (start > 0 && name.size() - start < most_digits && name[start - 1] >= '0' && name[start - 1] <= '9') --start;
-  NumberedName parts{name.substr(0, start), name.substr(start), 0};
-  std::from_chars(name.data() + start, name.data() + name.size(), parts.number);
-  return parts;
+  std::uint64_t number = 0;
+  for (std::uint64_t unit = 1; start > first && name[start - 1] >= '0' && name[start - 1] <= '9'; unit *= 10) {
+    number += unit * static_cast<std::uint64_t>(name[--start] - '0');
+  }
+  return {name.substr(0, start), name.substr(start), number};
 }
 
 struct Run {
