@@ -51,7 +51,7 @@ std::string trouble_of(const Overview& overview) {
       const bool is_missing = !thing.is_there && thing.kind != ThingKind::route;
       (is_missing ? missing : ill).push_back(short_name(overview, thing));
     }
-    const std::string text =
+    std::string text =
         listed(ill, words, words.one, words.many) + listed(missing, words, "does not exist", "do not exist");
     if (!text.empty()) return text;
   }
