@@ -73,7 +73,7 @@ tl::expected<ClusterSpec, std::string> from_canonical_json(std::string_view text
   try {
     const json document = json::parse(text);
     ClusterSpec spec;
-    from_json(document, spec);
+    from_json(document, spec);  // get<ClusterSpec>() does not compile when all of specs/ is one unit
     spec.starts_from_iso = document.value("starts_from_iso", false);
     spec.network.has_own_switch = document.at("network").value("has_own_switch", false);
     document.value("protected_empty_pools", json::array()).get_to(spec.protected_empty_pools);

@@ -71,7 +71,7 @@ class Schedule {
   std::vector<std::uint32_t> waiting_on_;
   std::vector<double> remaining_seconds_;
   Dependants dependants_;
-  std::vector<std::size_t> kinds_;  ///< those that the plan has actions of
+  std::vector<std::size_t> kinds_;  ///< the kinds of action that occur in the plan
   std::array<std::priority_queue<Ready>, kind_count> ready_;
   std::array<int, kind_count> running_of_kind_{};
   std::array<int, 5> running_of_system_{};

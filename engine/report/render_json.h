@@ -12,7 +12,7 @@
 namespace tbx {
 
 /// One document, one action a line. An action that depends on a refused one also says `"blocked": true`.
-/// `shown`: when each action starts, for those who draw the plan; they are told titles, too. A saved plan goes without.
+/// `shown`: timeline_of(plan), for programs that draw the plan; it adds start times and titles. A saved plan has none.
 std::string plan_to_json(const Plan& plan, const PlanDigests& digests, const Timeline* shown = nullptr);
 
 // Parts that other documents share.

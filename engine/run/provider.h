@@ -29,7 +29,7 @@ struct Scope {
 struct ApplyContext {
   const ClusterSpec& spec;  ///< with its secrets
   const Observed& found;    ///< the second look: identities, addresses and member IDs are taken from here
-  /// Reports what the action waits for: "etcd is preparing". The same text again is not shown again.
+  /// Reports what the action waits for: "etcd is preparing". The executor drops a repeated text.
   std::function<void(const std::string&)> waiting_for;
   /// Looks at the host again: a machine that restarts may come back with another address. Empty: `found` is all there
   /// is.
