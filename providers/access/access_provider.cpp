@@ -108,7 +108,7 @@ Status AccessProvider::perform(const AwaitRoute& op, const ApplyContext& context
   if (context.found.kubernetes.ingress_address.empty()) {
     return failure(ErrorKind::unreachable, fmt::format("{} does not answer: {} yet", op.target, no_address));
   }
-  std::string told;
+  std::string why_not;
   while (true) {
     HttpAnswer answer =
         probe_http({question(context.spec, context.found.kubernetes, op.target, op.path)}, options_.probe_seconds, stop)
@@ -116,15 +116,13 @@ Status AccessProvider::perform(const AwaitRoute& op, const ApplyContext& context
     if (answer.answers) {
       return {};
     }
-    if (answer.detail != told && !stop.stop_requested()) {
-      told = answer.detail;
-      if (context.waiting_for) {
-        context.waiting_for(told);
-      }
+    if (!stop.stop_requested()) {
+      why_not = answer.detail;
+      if (context.waiting_for) context.waiting_for(why_not);
     }
     if (!pause(stop, options_.poll_seconds)) {
       return failure(ErrorKind::cancelled, fmt::format("interrupted while waiting for {} to answer{}{}", op.target,
-                                                       told.empty() ? "" : ": ", told));
+                                                       why_not.empty() ? "" : ": ", why_not));
     }
   }
 }

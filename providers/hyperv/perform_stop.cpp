@@ -100,11 +100,9 @@ class Requests {
 Result<bool> is_shut_down_by(Moment end, const HostWork& work, const StopMachine& op) {
   const auto& ask_guest = work.shutdown.ask_guest;
   Requests requests(ask_guest && ask_guest(op.target, work.context, work.stop).has_value());
-  std::string told;
   const auto saw = [&](const Result<Seen>& seen) {
     if (seen) requests.saw(*seen);
-    std::string words = seen ? requests.words_for(*seen) : seen.error().message;
-    if (words != told) work.context.waiting_for(told = std::move(words));
+    work.context.waiting_for(seen ? requests.words_for(*seen) : seen.error().message);
   };
   return is_off_by(
       end, work, op, [&] { return requests.next(); }, saw);

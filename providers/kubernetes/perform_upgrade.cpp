@@ -65,13 +65,6 @@ Result<std::string> what_is_left(const KubernetesAction& action, const std::stri
                                       objects->nodes.size(), version, fmt::join(others, ", "));
 }
 
-void tell_once(const KubernetesAction& action, const std::string& what, std::string& told) {
-  if (what != told) {
-    told = what;
-    tell(action, told);
-  }
-}
-
 bool is_no_path(const CommandOutput& output) {
   return output.err.find("unsupported upgrade path") != std::string::npos;
 }
@@ -79,12 +72,11 @@ bool is_no_path(const CommandOutput& output) {
 /// Reports the progress while talosctl runs, since talosctl prints its steps only on a terminal.
 Result<CommandOutput> run_upgrade(const KubernetesAction& action, const ApiEndpoint& endpoint, const ToolCall& call,
                                   const std::string& version) {
-  std::string told;
   auto running = std::async(std::launch::async, [&] { return action.tools.run(call, action.stop); });
-  tell_once(action, "Talos pulls the images of the control plane", told);
+  tell(action, "Talos pulls the images of the control plane");
   while (running.wait_for(between_looks) != std::future_status::ready) {
     if (Result<std::string> left = what_is_left(action, endpoint.address, version); left && !left->empty()) {
-      tell_once(action, *left, told);
+      tell(action, *left);
     }
   }
   return running.get();
@@ -92,7 +84,6 @@ Result<CommandOutput> run_upgrade(const KubernetesAction& action, const ApiEndpo
 
 Status verify(const KubernetesAction& action, const std::string& address, const std::string& version) {
   auto until = std::chrono::steady_clock::now() + time_to_settle;
-  std::string told;
   while (true) {
     Result<std::string> left = what_is_left(action, address, version);
     if (left && left->empty()) {
@@ -102,7 +93,7 @@ Status verify(const KubernetesAction& action, const std::string& address, const 
     if (std::chrono::steady_clock::now() > until) {
       return failure(ErrorKind::rejected, fmt::format("Kubernetes was upgraded to {}, but {}", version, why));
     }
-    tell_once(action, why, told);
+    tell(action, why);
     if (!pause(action)) {
       return cancelled(fmt::format("interrupted while upgrading Kubernetes to {}: {}", version, why));
     }

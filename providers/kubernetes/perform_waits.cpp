@@ -36,7 +36,7 @@ Status wait_until(const KubernetesAction& action, const std::string& what,
     if (wait.error && !has_looked) {
       return tl::unexpected(*wait.error);
     }
-    if (!wait.for_what.empty() && wait.for_what != told) {
+    if (!wait.for_what.empty()) {
       told = wait.for_what;
       tell(action, told);
     }

@@ -59,10 +59,9 @@ class HostWatch {
   std::chrono::steady_clock::time_point due_ = {};
 };
 
-/// Asks once a second, and tells what is waited for whenever that changes. Cancelled, naming it, when it is stopped.
+/// Asks once a second, and reports what it waits for. After a stop, the error says what was still missing.
 template <class Ask, class Tell>
 Status wait_until(const std::stop_token& stop, const Tell& tell, const Ask& ask) {
-  std::string told;
   while (true) {
     Waiting state = ask();
     if (state.error) {
@@ -71,12 +70,9 @@ Status wait_until(const std::stop_token& stop, const Tell& tell, const Ask& ask)
     if (state.is_over) {
       return {};
     }
-    if (state.for_what != told) {
-      told = state.for_what;
-      tell(told);
-    }
+    if (!state.for_what.empty()) tell(state.for_what);
     if (!pause(stop, poll_seconds)) {
-      return failure(ErrorKind::cancelled, "interrupted while waiting: " + told);
+      return failure(ErrorKind::cancelled, "interrupted while waiting: " + state.for_what);
     }
   }
 }

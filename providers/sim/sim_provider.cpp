@@ -60,7 +60,6 @@ Status SimProvider::wait_for(const Op& op, const ApplyContext& context, const Se
   }
   double begun = simulation_.world().clock.now_seconds;
   double deadline = begun + traits_of(op).deadline_seconds;
-  std::string told;
   while (true) {
     const bool is_up = real_talos_answers(op, setting, stop);
     std::unique_lock lock(simulation_.mutex());
@@ -74,9 +73,7 @@ Status SimProvider::wait_for(const Op& op, const ApplyContext& context, const Se
     if (state.done) {
       return simulation_.go_on_and_complete(simulation_.world().clock.now_seconds, op, setting);
     }
-    if (state.what != told && context.waiting_for) {
-      context.waiting_for(told = state.what);
-    }
+    if (!state.what.empty() && context.waiting_for) context.waiting_for(state.what);
     double next = next_happening(simulation_.file().live());
     if (simulation_.world().clock.now_seconds >= deadline || (simulation_.is_all_simulated() && next > deadline)) {
       return failure(ErrorKind::timed_out, "the time ran out: " + state.what);

@@ -10,6 +10,7 @@
 #include "providers/credentials/credentials.h"
 #include "providers/sim/systems/sim_credentials.h"
 #include "tests/support/fakes/http_server.h"
+#include "tests/support/fakes/noted_waits.h"
 #include "tests/support/lab/sim_lab.h"
 #include "tests/support/worlds/converged_world.h"
 
@@ -59,7 +60,7 @@ class Access : public testing::Test {
   }
 
   Status apply(AccessProvider&& to, const Op& op, std::stop_token stop = {}) {
-    ApplyContext context{spec, found, [this](const std::string& what) { waited_for.push_back(what); }};
+    ApplyContext context{spec, found, test::note_waits_in(waited_for)};
     return to.apply(op, context, std::move(stop));
   }
 

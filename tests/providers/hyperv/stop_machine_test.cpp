@@ -3,6 +3,7 @@
 
 #include "providers/hyperv/hyperv_provider.h"
 #include "tests/support/fakes/answering_host.h"
+#include "tests/support/fakes/noted_waits.h"
 
 namespace tbx {
 namespace {
@@ -32,7 +33,7 @@ struct Stopping {
                           },
                       .warn = [&](const std::string& warning) { warnings.push_back(warning); }};
     HypervProvider provider(host, host, "_out/lab", where_talos_answers, std::move(help));
-    const ApplyContext context{spec, found, [&](const std::string& what) { told.push_back(what); }};
+    const ApplyContext context{spec, found, test::note_waits_in(told)};
     return provider.apply(StopMachine{"n", "vm-1"}, context, {});
   }
 

@@ -1,6 +1,7 @@
 // Where only Hyper-V is simulated: the world has the machines, and knows nothing of the real Talos in them.
 #include <gtest/gtest.h>
 
+#include "tests/support/fakes/noted_waits.h"
 #include "tests/support/lab/sim_lab.h"
 #include "tests/support/worlds/converged_world.h"
 
@@ -23,7 +24,7 @@ TEST(ASimulatedHost, WaitsForTheRealTalosInItsMachine) {
   const ClusterSpec spec = test::small_cluster(1, 0);
   Observed found;
   std::vector<std::string> told;
-  const ApplyContext context{spec, found, [&](const std::string& what) { told.push_back(what); }};
+  const ApplyContext context{spec, found, test::note_waits_in(told)};
   Mark mark;
   mark.cluster = "demo";
   mark.node = "demo-cp-01";

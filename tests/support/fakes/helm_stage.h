@@ -13,6 +13,7 @@
 #include "providers/credentials/api_server.h"
 #include "providers/helm/helm_provider.h"
 #include "tests/support/fakes/fake_helm.h"
+#include "tests/support/fakes/noted_waits.h"
 #include "tests/support/fakes/open_port.h"
 #include "tests/support/lab/sim_lab.h"
 
@@ -31,8 +32,7 @@ class HelmStage : public testing::Test {
   }
 
   Status apply(const Op& op, const std::stop_token& stop = {}) {
-    return provider.apply(op, ApplyContext{spec, found, [this](const std::string& what) { waits.push_back(what); }},
-                          stop);
+    return provider.apply(op, ApplyContext{spec, found, note_waits_in(waits)}, stop);
   }
 
   /// Helm's own last call.

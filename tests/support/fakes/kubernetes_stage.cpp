@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "providers/sim/systems/sim_credentials.h"
+#include "tests/support/fakes/noted_waits.h"
 #include "tests/support/worlds/converged_world.h"
 
 namespace tbx::test {
@@ -24,7 +25,7 @@ KubernetesStage::KubernetesStage()
 }
 
 Status KubernetesStage::apply(const Op& op) {
-  ApplyContext context{spec, found, [&](const std::string& what) { told.push_back(what); }};
+  ApplyContext context{spec, found, note_waits_in(told)};
   return provider.apply(op, context, stop.get_token());
 }
 

@@ -10,6 +10,7 @@
 #include "engine/configs/config_patches.h"
 #include "engine/facts/ownership.h"
 #include "providers/local/private_file.h"
+#include "tests/support/fakes/noted_waits.h"
 #include "tests/support/fakes/talos/fake_talos_files.h"
 #include "tests/support/worlds/converged_world.h"
 #include "tests/support/worlds/recorded.h"
@@ -137,7 +138,7 @@ const Observed& StagedTalos::look() {
 }
 
 Status StagedTalos::apply(const Op& op) {
-  ApplyContext context{spec, found, [this](const std::string& what) { told.push_back(what); }, look_at_host};
+  ApplyContext context{spec, found, note_waits_in(told), look_at_host};
   return provider.apply(op, context, stop.get_token());
 }
 
