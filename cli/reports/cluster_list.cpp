@@ -6,6 +6,7 @@
 #include <array>
 
 #include "engine/base/json_writer.h"
+#include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
 #include "specs/quantity.h"
 

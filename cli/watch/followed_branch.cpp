@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/watch/commit_file.h"
+#include "engine/base/text_layout.h"
 #include "engine/base/time_text.h"
 #include "specs/text/problem.h"
 
@@ -12,11 +13,6 @@ namespace tbx {
 namespace {
 
 namespace fs = std::filesystem;
-
-std::string short_commit(const std::string& commit) {
-  constexpr std::size_t digits = 8;
-  return commit.substr(0, digits);
-}
 
 LoadedSpec only_problem(const std::string& file, std::string message) {
   LoadedSpec loaded;
@@ -73,9 +69,8 @@ void FollowedBranch::fetch(WatchState& state, const WatchTime& time) const {
       message_of(MessageKind::history_rewritten, Urgency::notice,
                  fmt::format("{}: the history of the branch {} was rewritten, and tbx watch follows the new one",
                              state.cluster, git_.branch()));
-  message.things = {
-      {short_commit(*newest),
-       fmt::format("no longer contains {}, the last commit that tbx watch saw there", short_commit(before))}};
+  message.things = {{short_id(*newest),
+                     fmt::format("no longer contains {}, the last commit that tbx watch saw there", short_id(before))}};
   tell(state, std::move(message), time.now_seconds);
 }
 
@@ -110,7 +105,7 @@ WantedFile FollowedBranch::wanted(const std::string& commit, LoadedSpec loaded,
   return {.secrets = std::move(secrets),
           .loaded = std::move(loaded),
           .version = commit,
-          .title = fmt::format("commit {}{}", short_commit(commit), subject.empty() ? "" : " (" + subject + ")")};
+          .title = fmt::format("commit {}{}", short_id(commit), subject.empty() ? "" : " (" + subject + ")")};
 }
 
 void FollowedBranch::remove_others(const std::string& commit) const {
@@ -138,7 +133,7 @@ std::optional<WantedFile> FollowedBranch::newest(const WatchArguments& arguments
     branch.rejected = branch.commit;
     Message message = message_of(MessageKind::file_rejected, Urgency::warning,
                                  fmt::format("{}: commit {} can't be used: {} has a mistake", state.cluster,
-                                             short_commit(branch.commit), git_.file()));
+                                             short_id(branch.commit), git_.file()));
     for (const Problem& problem : loaded.problems) {
       if (problem.severity == Problem::error) message.things.push_back({problem.file, problem.message});
     }

@@ -7,6 +7,7 @@
 #include "cli/plans/snapshot_file.h"
 #include "engine/base/described.h"
 #include "engine/base/markdown_text.h"
+#include "engine/base/text_layout.h"
 #include "engine/base/time_text.h"
 #include "engine/facts/digest.h"
 #include "engine/facts/open_versions.h"
@@ -45,7 +46,7 @@ std::string state_page(const Overview& overview, const WatchState& state, const 
   if (has_findings) page += "\n";
   if (!state.branch.good.empty()) {
     const bool is_applied = state.applied.version == state.branch.good;
-    page += fmt::format("Commit {} is {}. ", markdown_code(state.branch.good.substr(0, 8)),
+    page += fmt::format("Commit {} is {}. ", markdown_code(short_id(state.branch.good)),
                         is_applied ? "applied" : "not applied yet");
   }
   page += limits_text(limits) + "\n\n";

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "engine/configs/config_merge.h"
 #include "specs/names.h"
 #include "specs/secrets/mask.h"
 
@@ -35,10 +36,6 @@ bool may_hold_a_secret(const json& value) {
          (std::ranges::any_of(keys_of_free_text, has_key) || std::ranges::any_of(value, may_hold_a_secret));
 }
 
-json setting_or_null(const json& object, const std::string& key) {
-  return object.is_object() ? object.value(key, json()) : json();
-}
-
 /// The patch that leads from `before` to `after`. Null: they are equal, or no patch does.
 json patch_between(const json& before, const json& after) {
   if (before == after) return {};
@@ -52,7 +49,7 @@ json patch_between(const json& before, const json& after) {
   both.update(after);
   json patch;
   for (const auto& [key, ignored] : both.items()) {
-    json below = patch_between(setting_or_null(before, key), setting_or_null(after, key));
+    json below = patch_between(member_or_null(before, key), member_or_null(after, key));
     if (!below.is_null()) patch[key] = std::move(below);
   }
   return patch;
@@ -107,8 +104,8 @@ std::string flow_text(const json& value) {
 std::vector<json> own_settings(const std::vector<json>& generated, const std::vector<json>& running) {
   std::vector<json> settings;
   for (const json& document : running) {
-    const auto same_kind = std::ranges::find(generated, setting_or_null(document, "kind"),
-                                             [](const json& each) { return setting_or_null(each, "kind"); });
+    const auto same_kind = std::ranges::find(generated, member_or_null(document, "kind"),
+                                             [](const json& each) { return member_or_null(each, "kind"); });
     if (same_kind == generated.end()) {
       settings.push_back(document);
     } else if (const json patch = patch_between(*same_kind, document); !document.contains("kind") && !patch.is_null()) {

@@ -123,6 +123,11 @@ std::string shortened(std::string_view text, std::size_t width, const TextStyle&
   return std::string(text.substr(0, bytes_within(text, kept))) + std::string(ellipsis(style));
 }
 
+std::string short_id(std::string_view id) {
+  constexpr std::size_t digits = 8;
+  return std::string(id.substr(0, digits));
+}
+
 std::string numbered_steps(const std::vector<std::string>& steps) {
   std::string text;
   for (std::size_t i = 0; i < steps.size(); ++i) {

@@ -31,6 +31,9 @@ std::string padded(std::string text, std::size_t width);
 /// At most `width` columns, the end replaced by an ellipsis where it is longer.
 std::string shortened(std::string_view text, std::size_t width, const TextStyle& style);
 
+/// The first eight digits of a cluster's ID or of a commit, which people read and type in place of the whole.
+std::string short_id(std::string_view id);
+
 /// "1. look; 2. leap"
 std::string numbered_steps(const std::vector<std::string>& steps);
 

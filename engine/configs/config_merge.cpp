@@ -36,11 +36,6 @@ std::string_view merged_by(std::string_view path) {
   return path == "ExtensionServiceConfig[].configFiles" ? "mountPath" : "";
 }
 
-json member_or_null(const json& item, std::string_view key) {
-  auto place = item.is_object() ? item.find(std::string(key)) : item.end();
-  return place == item.end() ? json() : *place;
-}
-
 json* item_to_merge(json& list, const json& item, std::string_view path) {
   std::string_view key = merged_by(path);
   if (!key.empty() && member_or_null(item, key).is_null()) {
@@ -254,6 +249,11 @@ bool says_only_its_name(const json& document) {
 }
 
 }  // namespace
+
+json member_or_null(const json& item, std::string_view key) {
+  auto place = item.is_object() ? item.find(std::string(key)) : item.end();
+  return place == item.end() ? json() : *place;
+}
 
 void merge_config_patch(std::vector<json>& config, json& patch) {
   auto same = std::ranges::find(config, document_name(patch), document_name);

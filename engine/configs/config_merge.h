@@ -3,9 +3,13 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
+#include <string_view>
 #include <vector>
 
 namespace tbx {
+
+/// Null also if `item` is not an object.
+nlohmann::json member_or_null(const nlohmann::json& item, std::string_view key);
 
 /// Merges one document of a patch into the documents of a config. Lists grow, but for those that Talos replaces or
 /// merges item by item; an empty text and a zero change nothing.

@@ -6,11 +6,6 @@
 
 namespace tbx {
 
-std::string short_id(const std::string& cluster_id) {
-  constexpr std::size_t digits_to_tell = 8;
-  return cluster_id.substr(0, digits_to_tell);
-}
-
 std::vector<ClusterOnHost> clusters_on_host(const HostState& host) {
   std::map<std::pair<std::string, std::string>, ClusterOnHost> by_name;
   const auto cluster_of = [&](const Mark& mark) -> ClusterOnHost& {

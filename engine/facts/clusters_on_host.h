@@ -22,9 +22,6 @@ struct ClusterOnHost {
   std::vector<const Disk*> disks;  ///< as far as the look was for them: those in the folder of the file's cluster
 };
 
-/// The beginning of a cluster's ID: `tbx list` shows it for clusters of one name, and `tbx destroy` asks for it.
-std::string short_id(const std::string& cluster_id);
-
 /// By name, then by ID.
 std::vector<ClusterOnHost> clusters_on_host(const HostState& host);
 std::vector<ClusterOnHost> clusters_named(const HostState& host, std::string_view name);

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/text_layout.h"
 #include "engine/page/html.h"
 
 namespace tbx {
@@ -12,8 +13,7 @@ namespace {
 std::string item_of(const PastRun& run) {
   std::string facts = run.time_seconds == 0 ? "" : html_time(run.time_seconds);
   if (run.seconds > 0) facts += fmt::format("{}took {}", facts.empty() ? "" : ", ", rough_duration(run.seconds));
-  constexpr std::size_t digits = 8;
-  if (!run.commit.empty()) facts += fmt::format(" <code>{}</code>", html_text(run.commit.substr(0, digits)));
+  if (!run.commit.empty()) facts += fmt::format(" <code>{}</code>", html_text(short_id(run.commit)));
   return fmt::format("<li>{}<div>{}{}<small>{}</small></div></li>",
                      html_mark(run.is_good ? "ok" : "down", run.is_good ? "done" : "failed"),
                      run.command.empty() ? "" : fmt::format("<b>{}</b> ", html_text(run.command)),
