@@ -93,7 +93,7 @@ const Unknown* silent_system(const Plan& reviewed, const Plan& now) {
 ExitCode wait_for(const Unknown& silent, const ApplyArguments& arguments, const Streams& streams) {
   const std::string name(display_name(silent.system));
   say_error(streams, fmt::format("{} could not be checked: {}", name, silent.reason));
-  say(streams, fmt::format("Nothing was changed. When {} answers again, run: tbx apply {}{}", name, arguments.spec,
+  say(streams, fmt::format("Nothing was changed. When {} answers again, run:\n  tbx apply {}{}", name, arguments.spec,
                            sim_words(arguments.sim)));
   return ExitCode::unobservable;
 }

@@ -99,10 +99,10 @@ Result<Drift> drift_between(const Compared& compared, const DriftArguments& argu
                    "--ignore-edits does not work with --from: the output of tbx observe does not say which file was "
                    "applied last. Leave out one of the two options");
   }
-  return failure(
-      ErrorKind::rejected,
-      fmt::format("--ignore-edits: tbx has no record here of what was applied last. To make one, run: tbx apply {}{}",
-                  arguments.spec, sim_words(arguments.sim)));
+  return failure(ErrorKind::rejected,
+                 fmt::format("--ignore-edits: tbx has no record here of what was applied last. To make one, run:\n"
+                             "  tbx apply {}{}",
+                             arguments.spec, sim_words(arguments.sim)));
 }
 
 /// One row for each choice of `tbx drift --format`.

@@ -150,20 +150,20 @@ std::string advice(const ConvergeResult& result, const std::string& command) {
     case ExitCode::changes:
       return {};
     case ExitCode::failed:
-      return fmt::format("Fix the cause, then run: {}\ntbx then continues from here.", command);
+      return fmt::format("Fix the cause, then run this to continue from here:\n  {}", command);
     case ExitCode::refused:
       return result.rounds == 0
-                 ? fmt::format("Nothing was changed. Fix the problem, then run: {}", command)
-                 : fmt::format("All other steps are done. Fix the causes of the refusals, then run: {}", command);
+                 ? fmt::format("Nothing was changed. Fix the problem, then run:\n  {}", command)
+                 : fmt::format("All other steps are done. Fix the causes of the refusals, then run:\n  {}", command);
     case ExitCode::unobservable:
-      return fmt::format("When the system that did not answer is back, run: {}", command);
+      return fmt::format("When the system that did not answer is back, run:\n  {}", command);
     case ExitCode::not_converged:
       return fmt::format(
-          "Another program may keep undoing what tbx changes; tbx drift shows what still differs. To try again, run: "
-          "{}",
+          "Another program may keep undoing what tbx changes; tbx drift shows what still differs. To try again, run:"
+          "\n  {}",
           command);
     case ExitCode::interrupted:
-      return fmt::format("Interrupted. To continue from here, run: {}", command);
+      return fmt::format("Interrupted. To continue from here, run:\n  {}", command);
   }
   return {};
 }

@@ -166,7 +166,8 @@ TEST_F(FirstApply, AnActionThatFailsIsNamedAndTheNextApplyGoesOn) {
   if (failed.code != 0) {
     EXPECT_EQ(failed.code, 1) << failed.err;
     EXPECT_TRUE(contains(failed.err, "error: create-machine/talos-hypv-"));
-    EXPECT_TRUE(contains(failed.err, "Fix the cause, then run: tbx apply cluster.yaml --sim w.json"));
+    EXPECT_TRUE(contains(failed.err,
+                         "Fix the cause, then run this to continue from here:\n  tbx apply cluster.yaml --sim w.json"));
   }
   expect(0, "apply cluster.yaml --sim w.json --yes");
   expect(0, "plan cluster.yaml --sim w.json --detailed-exitcode");

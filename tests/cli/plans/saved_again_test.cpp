@@ -47,7 +47,7 @@ TEST_F(SavedAgain, APlanWaitsForAHostThatDoesNotAnswer) {
   expect(0, "world w.json hide hyperv");
   const CommandResult result = expect(4, "apply plan.json --yes --sim w.json");
   EXPECT_TRUE(contains(result.err, "error: Hyper-V could not be checked: hyperv was made unreachable"));
-  EXPECT_TRUE(contains(result.err, "run: tbx apply plan.json --sim w.json\n"));
+  EXPECT_TRUE(contains(result.err, "run:\n  tbx apply plan.json --sim w.json\n"));
 }
 
 TEST_F(SavedAgain, AWorldIsReadWithAMarkAndGoesOn) {

@@ -95,7 +95,7 @@ TEST_F(TravellingPlans, AreAppliedWhateverChangedThatTheyDoNotRestOn) {
             "  host.machines[lab-worker-01]\n    existed when the plan was made, and is gone now\n"},
            {"delete-node lab-worker-01", 3,
             "  kubernetes.nodes[lab-worker-01]\n    existed when the plan was made, and is gone now\n"},
-           {"hide kubernetes", 4, "When Kubernetes answers again, run: tbx apply pc/plan.json --sim w.json"}}) {
+           {"hide kubernetes", 4, "When Kubernetes answers again, run:\n  tbx apply pc/plan.json --sim w.json"}}) {
     write("w.json", world);
     expect(0, "world w.json " + row.verb);
     EXPECT_TRUE(contains(apply(row.code).err, row.said)) << row.verb;

@@ -61,7 +61,7 @@ TEST_F(FetchBundle, SaysWhichChartDoesNotCome) {
   write((host.drive() / "iso/v1.13.12-amd64.vhdx").string(), "a disk");
   const CommandResult result = expect(1, "fetch cluster.yaml");
   EXPECT_TRUE(contains(result.err, "pulling the chart of cilium"));
-  EXPECT_TRUE(contains(result.err, "Fix the cause, then run: tbx fetch cluster.yaml"));
+  EXPECT_TRUE(contains(result.err, "Fix the cause, then run this to continue from here:\n  tbx fetch cluster.yaml"));
 }
 
 }  // namespace
