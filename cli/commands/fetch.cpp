@@ -58,12 +58,8 @@ Status unpack(const Session& session, const std::string& bundle, const Streams& 
   const auto files = unpack_bundle(path_from_text(bundle), place_of, progress.stop());
   if (!files) return tl::unexpected(files.error());
   for (const auto& [name, place] : *files) {
-    using std::filesystem::perms;
-    std::error_code ignored;
-    if (name.starts_with("tools/")) {
-      std::filesystem::permissions(place, perms::owner_all | perms::group_exec | perms::others_exec,
-                                   std::filesystem::perm_options::add, ignored);
-    }
+    Status installed = session.outside->install_carried(name, place, progress.stop());
+    if (!installed) return installed;
   }
   return {};
 }
@@ -75,9 +71,9 @@ Status pack(const Session& session, const std::vector<std::string>& images, cons
     const bool is_there = session.outside->is_simulated() || !fitting_own_tool(tool.name, tool.fitting).empty();
     if (Status fetched = is_there ? Status() : fetch_best_release(tool, streams); !fetched) return fetched;
   }
-  const auto files = session.outside->files_to_carry(images);
-  if (!files) return tl::unexpected(files.error());
   const DownloadProgress progress(streams, draft_beside(bundle));
+  const auto files = session.outside->files_to_carry(images, progress.stop());
+  if (!files) return tl::unexpected(files.error());
   return write_bundle(*files, bundle, progress.stop());
 }
 

@@ -45,6 +45,13 @@ bool stays_below(const std::filesystem::path& path) {
          std::ranges::find(path, std::filesystem::path("..")) == path.end();
 }
 
+void make_executable(const std::filesystem::path& program) {
+  using std::filesystem::perms;
+  std::error_code ignored;
+  std::filesystem::permissions(program, perms::owner_all | perms::group_exec | perms::others_exec,
+                               std::filesystem::perm_options::add, ignored);
+}
+
 /// The tools and the PowerShell of this machine, and the providers that ask them.
 class RealOutside : public Outside {
  public:
@@ -81,13 +88,12 @@ class RealOutside : public Outside {
   }
 
   /// Of these images of the host, of the file's charts, and of the tools in tbx' own folder that fit the cluster.
-  Result<BundledFiles> files_to_carry(const std::vector<std::string>& images) override {
+  Result<BundledFiles> files_to_carry(const std::vector<std::string>& images, const std::stop_token& stop) override {
     BundledFiles files;
     for (const std::string& image : images) {
-      const std::string name = std::string(of_host) + image;
-      const auto place = place_of_carried(name);
-      if (!place) return tl::unexpected(place.error());
-      files.emplace(name, *place);
+      const auto file = path_on_host(image).and_then([&](const std::string& path) { return files_.get(path, stop); });
+      if (!file) return tl::unexpected(file.error());
+      files.emplace(std::string(of_host) + image, *file);
     }
     for (const std::filesystem::path& chart :
          helm_ == nullptr ? std::vector<std::filesystem::path>() : helm_->kept_charts(spec())) {
@@ -101,18 +107,28 @@ class RealOutside : public Outside {
   }
 
   Result<std::filesystem::path> place_of_carried(const std::string& name) override {
-    if (host_ == nullptr)
-      return failure(ErrorKind::rejected, "a bundle can't be used with a simulated host: leave out --sim");
+    if (host_ == nullptr) return no_bundle_of_simulated_host();
     const std::string rest = name.substr(std::min(name.size(), name.find('/') + 1));
     const std::filesystem::path below = path_from_text(rest);
     const bool is_one_file = !below.has_parent_path();
     if (!rest.empty() && stays_below(below) && !own_tools_folder().empty()) {
-      if (name.starts_with(of_host) && is_one_file) return host_->place_of_image(spec(), rest);
+      if (name.starts_with(of_host) && is_one_file) {
+        return path_on_host(rest).map([&](const std::string& path) { return files_.local_file(path); });
+      }
       if (name.starts_with(of_charts)) return own_folder("charts") / below;
       if (name.starts_with(of_tools) && is_one_file) return own_tools_folder() / below;
     }
     return failure(ErrorKind::rejected,
                    fmt::format("tbx fetch did not make this bundle: it contains an unexpected file, {}", name));
+  }
+
+  Status install_carried(const std::string& name, const std::filesystem::path& place,
+                         const std::stop_token& stop) override {
+    if (name.starts_with(of_tools)) make_executable(place);
+    if (!name.starts_with(of_host)) return {};
+    return path_on_host(name.substr(of_host.size())).and_then([&](const std::string& path) {
+      return files_.put(path, stop);
+    });
   }
 
   std::vector<StoredImage> fetched_images() override {
@@ -121,6 +137,10 @@ class RealOutside : public Outside {
   }
 
  private:
+  Result<std::string> path_on_host(const std::string& image) {
+    return host_ == nullptr ? no_bundle_of_simulated_host() : host_->path_of_image(spec(), image);
+  }
+
   void simulate(sim::WorldFile world, const SimArguments& sim) {
     simulation_.emplace(std::move(world),
                         sim::SimOptions{.credentials = std::make_unique<sim::CredentialFolder>(folder_),
@@ -138,8 +158,8 @@ class RealOutside : public Outside {
   std::unique_ptr<Provider> provider(System system) {
     switch (system) {
       case System::hyperv: {
-        auto host =
-            std::make_unique<HypervProvider>(powershell_, downloads_, folder_, where_, shutdown_help(), image_makers());
+        auto host = std::make_unique<HypervProvider>(powershell_, downloads_, files_, folder_, where_, shutdown_help(),
+                                                     image_makers());
         host_ = host.get();
         return host;
       }
@@ -233,6 +253,7 @@ class RealOutside : public Outside {
   std::optional<sim::Simulation> simulation_;  ///< of the systems that are not real
   WhereTalosAnswers where_ = where_talos_answers;
   LocalTools tools_;
+  LocalHostFiles files_;
   LocalPowerShell powershell_;
   LocalPowerShell downloads_;       ///< started where a boot image has to come
   HypervProvider* host_ = nullptr;  ///< null where it is simulated, like the next ones

@@ -48,11 +48,11 @@ class SimulatedOutside : public Outside {
   sim::WorldLock lock_;
 };
 
-tl::unexpected<Error> no_files() {
+}  // namespace
+
+tl::unexpected<Error> no_bundle_of_simulated_host() {
   return failure(ErrorKind::rejected, "a bundle can't be used with a simulated host: leave out --sim");
 }
-
-}  // namespace
 
 std::vector<Provider*> Outside::only(std::initializer_list<System> systems) const {
   std::vector<Provider*> found;
@@ -71,9 +71,15 @@ bool Outside::go_on_with(const ClusterSpec& spec) {
   return true;
 }
 
-Result<BundledFiles> Outside::files_to_carry(const std::vector<std::string>&) { return no_files(); }
+Result<BundledFiles> Outside::files_to_carry(const std::vector<std::string>&, const std::stop_token&) {
+  return no_bundle_of_simulated_host();
+}
 
-Result<std::filesystem::path> Outside::place_of_carried(const std::string&) { return no_files(); }
+Result<std::filesystem::path> Outside::place_of_carried(const std::string&) { return no_bundle_of_simulated_host(); }
+
+Status Outside::install_carried(const std::string&, const std::filesystem::path&, const std::stop_token&) {
+  return no_bundle_of_simulated_host();
+}
 
 std::string call_log_file(const SimArguments& sim) {
   if (!sim.log.empty()) return sim.log;

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <initializer_list>
 #include <memory>
+#include <stop_token>
 #include <string>
 #include <utility>
 #include <vector>
@@ -52,9 +53,12 @@ class Outside {
   /// Releases of Talos that a look found on real machines, also where talosctl does not fit them.
   virtual std::vector<std::string> running_talos() { return {}; }
   /// What a bundle for another machine holds, with these images of the host.
-  virtual Result<BundledFiles> files_to_carry(const std::vector<std::string>& images);
+  virtual Result<BundledFiles> files_to_carry(const std::vector<std::string>& images, const std::stop_token& stop);
   /// Where a file of a bundle belongs on this machine.
   virtual Result<std::filesystem::path> place_of_carried(const std::string& name);
+  /// Makes a file of a bundle usable after it was unpacked to that place.
+  virtual Status install_carried(const std::string& name, const std::filesystem::path& place,
+                                 const std::stop_token& stop);
   /// Those on the medium that this command made.
   virtual std::vector<StoredImage> fetched_images() { return {}; }
 
@@ -65,6 +69,8 @@ class Outside {
  private:
   ClusterSpec spec_;
 };
+
+tl::unexpected<Error> no_bundle_of_simulated_host();
 
 /// That of --log, else of TBX_LOG; where all is simulated, one of that name beside the world. Empty: none is wanted.
 std::string call_log_file(const SimArguments& sim);

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "engine/run/provider.h"
+#include "providers/host_files.h"
 #include "providers/hyperv/host_looks.h"
 #include "providers/hyperv/image_makers.h"
 #include "providers/hyperv/shutdown_help.h"
@@ -14,6 +15,7 @@ namespace tbx {
 
 struct HostWork {
   const Host& host;
+  HostFiles& files;
   HostLooks& looks;
   const ApplyContext& context;
   std::stop_token stop;

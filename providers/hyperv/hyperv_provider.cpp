@@ -4,7 +4,6 @@
 
 #include "engine/ops/visit_ops.h"
 #include "providers/credentials/credentials.h"
-#include "providers/host_file.h"
 #include "providers/hyperv/perform.h"
 #include "providers/json_place.h"
 
@@ -41,15 +40,16 @@ Status HypervProvider::apply(const Op& op, const ApplyContext& context, std::sto
     return stopped_before_it_began(op);
   }
   const bool is_download = std::holds_alternative<DownloadImage>(op) || std::holds_alternative<FetchImages>(op);
-  const HostWork work{is_download ? downloads_ : host_, looks_, context, std::move(stop), shutdown_, makers_};
+  const Host& host = is_download ? downloads_ : host_;
+  const HostWork work{host, files_, looks_, context, std::move(stop), shutdown_, makers_};
   Status status = visit_ops_of<System::hyperv, Status>(op, [&](const auto& each) { return perform(work, each); });
   if (is_download) looks_.forget();
   return status;
 }
 
-Result<std::filesystem::path> HypervProvider::place_of_image(const ClusterSpec& spec, const std::string& image) {
+Result<std::string> HypervProvider::path_of_image(const ClusterSpec& spec, const std::string& image) {
   return host_.ask("image-place", spec, "", {{"image", image}}, ToolEffect::looks, {})
-      .map([](const nlohmann::json& answer) { return host_file(text_at(answer, {"path"})); });
+      .map([](const nlohmann::json& answer) { return text_at(answer, {"path"}); });
 }
 
 }  // namespace tbx

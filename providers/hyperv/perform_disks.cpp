@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "providers/draft.h"
-#include "providers/host_file.h"
 #include "providers/hyperv/perform.h"
 #include "providers/json_place.h"
 #include "providers/process/poll.h"
@@ -83,36 +82,37 @@ Result<std::string> fetch_image(const HostWork& work, const std::string& image) 
   }
 }
 
-/// `packed`: v1.12.4-amd64.raw.zst. PowerShell runs on this machine, so tbx can open its files.
-Status unpack(const HostWork& work, const fs::path& packed, const std::string& image) {
+/// `packed_path`: where the host has v1.12.4-amd64.raw.zst. The unpacked image takes its place.
+Status unpack(const HostWork& work, const std::string& packed_path, const std::string& image) {
   if (!work.makers.unpack_disk)
     return failure(ErrorKind::rejected, "this tbx can't unpack disk images: set talos.boot to iso");
   work.context.waiting_for("the image is being unpacked");
-  const fs::path disk = packed.parent_path() / path_from_text(image);
+  const auto packed = work.files.get(packed_path, work.stop);
+  if (!packed) return tl::unexpected(packed.error());
+  const std::string disk_path = host_path_beside(packed_path, image);
+  const fs::path disk = work.files.local_file(disk_path);
   remove_left_drafts(disk.parent_path());
-  Status unpacked = work.makers.unpack_disk(packed, draft_beside(disk), work.stop);
+  Status unpacked = work.makers.unpack_disk(*packed, draft_beside(disk), work.stop);
   if (unpacked) unpacked = keep_draft_unless_there(disk);
   std::error_code ignored;
-  fs::remove(unpacked ? packed : draft_beside(disk), ignored);
+  fs::remove(draft_beside(disk), ignored);
   // The apply of another cluster may have unpacked the same image and removed the packed file.
-  return unpacked || fs::exists(disk, ignored) ? Status() : unpacked;
+  if (!unpacked && !fs::exists(disk, ignored)) return unpacked;
+  return work.files.put(disk_path, work.stop).map([&] { work.files.remove(packed_path); });
 }
 
-/// Removes media for former versions of the cluster file, whose names differ only in the last part, and drafts of a
-/// killed tbx. A medium that is in the drive of a VM stays.
-void remove_older(const fs::path& medium, const HostState& host) {
-  remove_left_drafts(medium.parent_path());
-  const auto is_in_use = [&](const fs::path& file) {
-    return std::ranges::find(host.machines, text_from_path(file.stem()), &Machine::image_cache) != host.machines.end();
+/// Removes media for former versions of the cluster file, whose names differ only in the last part. A medium that is in
+/// the drive of a VM stays.
+void remove_older(const HostWork& work, const std::string& medium_path) {
+  const std::vector<Machine>& machines = work.context.found.host.machines;
+  const auto is_in_use = [&](const std::string& name) {
+    return std::ranges::find(machines, name.substr(0, name.rfind('.')), &Machine::image_cache) != machines.end();
   };
-  const std::string own_name = text_from_path(medium.filename());
+  const std::string own_name = text_from_path(work.files.local_file(medium_path).filename());
   const std::string beginning = own_name.substr(0, own_name.rfind('-') + 1);
-  std::error_code error;
-  for (fs::directory_iterator entry(medium.parent_path(), error), end; !error && entry != end; entry.increment(error)) {
-    const std::string name = text_from_path(entry->path().filename());
+  for (const std::string& name : work.files.names_beside(medium_path)) {
     const bool is_older = name.starts_with(beginning) && name.size() == own_name.size() && name != own_name;
-    std::error_code ignored;
-    if (is_older && !is_in_use(entry->path())) fs::remove(entry->path(), ignored);
+    if (is_older && !is_in_use(name)) work.files.remove(host_path_beside(medium_path, name));
   }
 }
 
@@ -123,7 +123,7 @@ Status perform(const HostWork& work, const DownloadImage& op) {
   if (is_there) return {};
   const auto fetched = fetch_image(work, op.target);
   if (!fetched) return tl::unexpected(fetched.error());
-  return is_disk_image(op.target) ? unpack(work, host_file(*fetched), op.target) : Status();
+  return is_disk_image(op.target) ? unpack(work, *fetched, op.target) : Status();
 }
 
 Status perform(const HostWork& work, const FetchImages& op) {
@@ -133,10 +133,13 @@ Status perform(const HostWork& work, const FetchImages& op) {
                    "this build of tbx can't download container images in advance: use a release of tbx");
   const auto place = work.ask("image-place", {{"image", op.image_cache}}, ToolEffect::looks);
   if (!place) return tl::unexpected(place.error());
-  const fs::path medium = host_file(text_at(*place, {"path"}));
+  const std::string medium_path = text_at(*place, {"path"});
+  const fs::path medium = work.files.local_file(medium_path);
+  remove_left_drafts(medium.parent_path());
   Status fetched = work.makers.fetch_images(op, work.context, draft_beside(medium), work.stop);
   if (fetched) fetched = keep_draft_unless_there(medium);
-  if (fetched) remove_older(medium, work.context.found.host);
+  if (fetched) fetched = work.files.put(medium_path, work.stop);
+  if (fetched) remove_older(work, medium_path);
   std::error_code ignored;
   if (!fetched) fs::remove(draft_beside(medium), ignored);
   return fetched;

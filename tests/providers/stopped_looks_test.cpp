@@ -68,7 +68,8 @@ struct AStoppedLook : testing::Test {
 TEST_F(AStoppedLook, LeavesAHostUnknownWhosePowerShellHangs) {
   const test::EnvironmentVariable program("TBX_POWERSHELL", silent_program());
   LocalPowerShell shell;
-  HypervProvider hyperv(shell, shell, folder / "_out");
+  LocalHostFiles files;
+  HypervProvider hyperv(shell, shell, files, folder / "_out");
   const Observed found = look_at({&hyperv});
   EXPECT_EQ(found.host.presence, Presence::unknown);
   EXPECT_EQ(found.host.reason, "stopped");

@@ -59,7 +59,7 @@ class AwaitingAnAddress : public testing::Test {
 
   test::AnsweringHost host;
   std::set<std::string> where_talos_answers;
-  HypervProvider provider{host, host, "_out/lab", [this](const auto&...) { return where_talos_answers; }};
+  HypervProvider provider{host, host, host.files, "_out/lab", [this](const auto&...) { return where_talos_answers; }};
   ClusterSpec spec;
   Observed found;
 };

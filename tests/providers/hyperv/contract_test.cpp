@@ -97,7 +97,7 @@ struct OnHost {
 
   AnsweringHost host;
   test::TemporaryFolder folder;
-  HypervProvider provider{host, host, "_out/lab", everywhere, {}, {.fetch_images = write_images}};
+  HypervProvider provider{host, host, host.files, "_out/lab", everywhere, {}, {.fetch_images = write_images}};
   ClusterSpec spec;
   Observed found;
 };

@@ -37,7 +37,7 @@ class HostLooksTest : public testing::Test {
   }
 
   AnsweringHost host;
-  HypervProvider provider{host, host, "_out/lab"};
+  HypervProvider provider{host, host, host.files, "_out/lab"};
   ClusterSpec spec;
   Observed found;
 };

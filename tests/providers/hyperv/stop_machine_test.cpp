@@ -32,7 +32,7 @@ struct Stopping {
                             return talos_says;
                           },
                       .warn = [&](const std::string& warning) { warnings.push_back(warning); }};
-    HypervProvider provider(host, host, "_out/lab", where_talos_answers, std::move(help));
+    HypervProvider provider(host, host, host.files, "_out/lab", where_talos_answers, std::move(help));
     const ApplyContext context{spec, found, test::note_waits_in(told)};
     return provider.apply(StopMachine{"n", "vm-1"}, context, {});
   }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "providers/host_files.h"
 #include "providers/powershell/powershell.h"
 
 namespace tbx::test {
@@ -24,6 +25,7 @@ class AnsweringHost : public PowerShell {
   std::vector<Asked> asked;
   /// By script. Those without one say that it is done, and of the host that it has no VM.
   std::map<std::string, nlohmann::json> answers;
+  LocalHostFiles files;
   std::optional<PowerShellError> fails;
   std::function<void()> meanwhile;  ///< before it answers
 };
