@@ -13,7 +13,7 @@
 #include "providers/access/hosts_file.h"
 #include "providers/hyperv/host_health.h"
 #include "providers/local/tool_version.h"
-#include "providers/powershell/local_powershell.h"
+#include "providers/powershell/host_connection.h"
 #include "providers/process/parallel.h"
 #include "specs/load/load.h"
 
@@ -119,10 +119,9 @@ Result<Examined> examine(const SimArguments& sim, const std::string& spec_file, 
       examined.local.tools[i] = ask_version(questions[i].name, questions[i].arguments);
       return;
     }
-    const auto start = [] {
-      constexpr double first_answer_seconds = 8;
-      return std::make_unique<LocalPowerShell>(first_answer_seconds);
-    };
+    constexpr double first_answer_seconds = 8;
+    const auto connection = connect_to_host();
+    const auto start = [&] { return connection->open_powershell(first_answer_seconds); };
     examined.host = examine_host(start, {.folder = examined.local.folder, .spec = spec});
   });
   return examined;

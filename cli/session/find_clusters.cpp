@@ -15,7 +15,7 @@
 #include "providers/local/own_tools.h"
 #include "providers/local/private_file.h"
 #include "providers/local/private_work_folder.h"
-#include "providers/powershell/local_powershell.h"
+#include "providers/powershell/host_connection.h"
 #include "providers/sim/systems/script_made.h"
 #include "providers/sim/world/world_file.h"
 #include "providers/talos/adopt/foreign_clusters.h"
@@ -90,8 +90,9 @@ void ask_host(FoundClusters& found) {
       if (!node.machine.disk_path.empty()) disks.push_back(node.machine.disk_path);
     }
   }
-  LocalPowerShell powershell;
-  const auto look = Host{powershell, own_folder("adopt")}.look_before_adoption(disks);
+  const auto connection = connect_to_host();
+  const auto powershell = connection->open_powershell(usual_start_seconds);
+  const auto look = Host{*powershell, own_folder("adopt")}.look_before_adoption(disks);
   if (!look) {
     found.traces.disks_reason = look.error().message;
     return;

@@ -24,8 +24,7 @@
 #include "providers/kubernetes/kubernetes_provider.h"
 #include "providers/local/local_tools.h"
 #include "providers/local/own_tools.h"
-#include "providers/powershell/local_powershell.h"
-#include "providers/process/process_number.h"
+#include "providers/powershell/host_connection.h"
 #include "providers/sim/sim_provider.h"
 #include "providers/sim/systems/learn_machines.h"
 #include "providers/sim/world_lock.h"
@@ -52,7 +51,7 @@ void make_executable(const std::filesystem::path& program) {
                                std::filesystem::perm_options::add, ignored);
 }
 
-/// The tools and the PowerShell of this machine, and the providers that ask them.
+/// The tools of this computer, the connection to the host, and the providers that ask them.
 class RealOutside : public Outside {
  public:
   RealOutside(std::optional<sim::WorldFile> world, const SimArguments& sim, const ClusterSpec& wanted,
@@ -66,7 +65,7 @@ class RealOutside : public Outside {
     if (simulation_ && sim.systems.contains(System::hyperv)) {
       lock_ = std::make_unique<sim::WorldLock>(*simulation_, command);
     } else {
-      lock_ = std::make_unique<HostLock>(powershell_, spec(), folder_, command, process_number());
+      lock_ = std::make_unique<HostLock>(*powershell_, spec(), folder_, command, connection_->own_process());
     }
     runner_.emplace(spec(), providers_, most_that_runs_at_once(), &interrupt_count());
   }
@@ -158,8 +157,8 @@ class RealOutside : public Outside {
   std::unique_ptr<Provider> provider(System system) {
     switch (system) {
       case System::hyperv: {
-        auto host = std::make_unique<HypervProvider>(powershell_, downloads_, files_, folder_, where_, shutdown_help(),
-                                                     image_makers());
+        auto host = std::make_unique<HypervProvider>(*powershell_, *downloads_, files_, folder_, where_,
+                                                     shutdown_help(), image_makers());
         host_ = host.get();
         return host;
       }
@@ -253,9 +252,10 @@ class RealOutside : public Outside {
   std::optional<sim::Simulation> simulation_;  ///< of the systems that are not real
   WhereTalosAnswers where_ = where_talos_answers;
   LocalTools tools_;
-  LocalHostFiles files_;
-  LocalPowerShell powershell_;
-  LocalPowerShell downloads_;       ///< started where a boot image has to come
+  std::unique_ptr<HostConnection> connection_ = connect_to_host();
+  HostFiles& files_ = connection_->files();
+  std::unique_ptr<PowerShell> powershell_ = connection_->open_powershell(usual_start_seconds);
+  std::unique_ptr<PowerShell> downloads_ = connection_->open_powershell(usual_start_seconds);  ///< for boot images
   HypervProvider* host_ = nullptr;  ///< null where it is simulated, like the next ones
   TalosProvider* talos_ = nullptr;
   HelmProvider* helm_ = nullptr;

@@ -1,7 +1,5 @@
 #include "providers/hyperv/host_lock.h"
 
-#include <fstream>
-#include <iterator>
 #include <random>
 
 #include <fmt/format.h>
@@ -12,13 +10,6 @@ namespace tbx {
 
 namespace {
 
-/// 0 for a process that Windows does not know, such as one within WSL.
-std::int64_t number_on_windows(std::int64_t process) {
-  std::ifstream file("/proc/sys/kernel/osrelease");
-  const std::string release{std::istreambuf_iterator<char>(file), {}};
-  return release.find("icrosoft") == std::string::npos ? process : 0;
-}
-
 std::string holder_text(const nlohmann::json& answer, const std::string& cluster) {
   return fmt::format("another tbx is working on cluster {1}: {0}, since {2} ({3})", text_at(answer, {"who"}), cluster,
                      text_at(answer, {"since"}), text_at(answer, {"from"}));
@@ -28,10 +19,7 @@ std::string holder_text(const nlohmann::json& answer, const std::string& cluster
 
 HostLock::HostLock(PowerShell& powershell, const ClusterSpec& spec, std::filesystem::path credentials,
                    std::string command, std::int64_t process)
-    : host_{powershell, std::move(credentials)},
-      spec_(spec),
-      command_(std::move(command)),
-      process_(number_on_windows(process)) {
+    : host_{powershell, std::move(credentials)}, spec_(spec), command_(std::move(command)), process_(process) {
   std::random_device random;
   token_ = fmt::format("{:08x}{:08x}", random(), random());
 }

@@ -10,8 +10,8 @@ namespace tbx {
 
 class HostLock : public ClusterLock {
  public:
-  /// `command`: "tbx apply", for those who are told who holds it. `process`: this one's number, by which the host knows
-  /// that nobody holds it any more. `spec` outlives it.
+  /// `command`: "tbx apply", for those who are told who holds it. `process`: HostConnection::own_process().
+  /// `spec` outlives it.
   HostLock(PowerShell& powershell, const ClusterSpec& spec, std::filesystem::path credentials, std::string command,
            std::int64_t process);
 

@@ -24,7 +24,7 @@ class LocalPowerShell : public PowerShell {
  public:
   /// `first_answer_seconds`: how long a process may take to start and to answer an empty script, beside the deadlines
   /// of requests. Where the very first one takes longer, each request gets a process of its own.
-  explicit LocalPowerShell(double first_answer_seconds = 20);
+  explicit LocalPowerShell(double first_answer_seconds = usual_start_seconds);
   /// Pre: nobody waits for an answer.
   ~LocalPowerShell() override;
 

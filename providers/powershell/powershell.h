@@ -14,6 +14,9 @@
 
 namespace tbx {
 
+/// How long a PowerShell may take to start. `tbx doctor` allows less.
+inline constexpr double usual_start_seconds = 20;
+
 struct PowerShellRequest {
   std::string_view script;                ///< fixed text of the project, in ASCII; values never stand in it
   nlohmann::json arguments = {};          ///< `$args[0]` of the script; strings are UTF-8
