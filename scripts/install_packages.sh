@@ -13,7 +13,7 @@ clang=(clang-16 clang-tidy-16 clang-format-16 shellcheck)
 package=(dpkg-dev python3 zip)
 package_test=(mmdebstrap)
 boot=(qemu-system-x86 qemu-utils ovmf systemd-boot-efi mtools dosfstools fdisk zstd time xxd)
-powershell_engine=(python3 python3-venv zstd)
+conda_package=(python3 python3-venv zstd)
 node=(qemu-system-x86 ovmf dnsmasq-base iproute2 mmdebstrap systemd-boot-efi mtools dosfstools fdisk xfsprogs squashfs-tools
   kmod cpio xz-utils zstd)
 nat=(iptables)
@@ -27,14 +27,14 @@ for group in "${@:-build}"; do
     windows) packages+=("${windows[@]}") ;;
     clang) packages+=("${clang[@]}") ;;
     python-linters) packages+=(python3-venv) wants_linters=yes ;;
-    powershell-engine) packages+=("${powershell_engine[@]}") ;;
+    conda-package) packages+=("${conda_package[@]}") ;;
     windows-test) packages+=("${windows_test[@]}") ;;
     package) packages+=("${package[@]}") ;;
     package-test) packages+=("${package_test[@]}") ;;
     boot) packages+=("${boot[@]}") ;;
     node) packages+=("${node[@]}") ;;
     nat) packages+=("${nat[@]}") ;;
-    *) echo "$0: unknown group '$group'; known are build, test, windows, windows-test, clang, python-linters, powershell-engine, package, package-test, boot, node and nat" >&2; exit 1 ;;
+    *) echo "$0: unknown group '$group'; known are build, test, windows, windows-test, clang, python-linters, conda-package, package, package-test, boot, node and nat" >&2; exit 1 ;;
   esac
 done
 

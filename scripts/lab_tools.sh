@@ -100,11 +100,8 @@ take_published_disk() {
 install_traefik() {
   local version=3.7.1 folder=$cache/traefik
   if [[ -x $bin/traefik-$version ]]; then return; fi
-  if ! command -v micromamba >/dev/null; then
-    echo "$0: without micromamba there is no Traefik, and no story opens a dashboard on a real node" >&2
-    return
-  fi
-  timeout 900 micromamba create --quiet --yes --prefix "$folder" --channel conda-forge "traefik=$version" >&2
+  scripts/unpack_conda_package.sh "traefik-$version-h1266ff2_0.conda" \
+    3b807f754028a8c3df7e3f3abc88c441b33dc6d85601ec14faaca91b106a448a "$folder"
   strip -o "$folder/stripped" "$folder/bin/traefik"  # an emulated node unpacks each megabyte slowly
   ln -sfn "traefik-$version" "$bin/traefik"
   mv "$folder/stripped" "$bin/traefik-$version"

@@ -10,12 +10,8 @@ if [[ ${TBX_POWERSHELL:-} ]]; then exit 0; fi
 version=7.6.6
 package=powershell-$version-hfc2019e_0.conda
 package_sum=16d4f1c76bfb085a4671962883d5e0758d6e7bc89dfe5aeac6ca3d7382d1c763
-# The client for packages of conda, 25 MB, which is deleted after the download.
-client='py-rattler==0.28.0 --hash=sha256:4f4ab1d34d5394e7ce130a86e59009c95ace4f5757d9c3af04de1351bcea47eb'
-download_seconds=600
 root=$(realpath ../..)
 engine=$root/build/dependencies/powershell_engine
-cache=${XDG_CACHE_HOME:-$HOME/.cache}/tbx-powershell
 
 fail() {
   echo "$0: $*" >&2
@@ -27,8 +23,8 @@ is_there() { [[ -x $engine/posh && $(cat "$engine/made_of" 2>/dev/null || true) 
 if is_there; then exit 0; fi
 [[ $(uname -sm) == "Linux x86_64" ]] || fail "the PowerShell engine of the tests runs on Linux x86-64 only"
 
-mkdir -p "$cache" "$(dirname "$engine")"
-exec {lock}>"$cache/lock"  # a second build at the same time would only be slower
+mkdir -p "$(dirname "$engine")"
+exec {lock}>"$engine.lock"  # a second build at the same time would only be slower
 flock "$lock"
 if is_there; then exit 0; fi
 scratch=$(mktemp -d "$engine.new.XXXXXX")
@@ -45,46 +41,10 @@ installed() {
   fi
 }
 
-download() {
-  python3 -m venv "$scratch/python"
-  "$scratch/python/bin/pip" install --quiet --no-deps --require-hashes --requirement <(echo "$client")
-  "$scratch/python/bin/python" - "$package" "$scratch" <<'PYTHON'
-import asyncio
-import pathlib
-import sys
-
-import rattler
-from rattler.package_streaming import download_to_path
-
-
-async def download(package: str, folder: pathlib.Path) -> None:
-    name, version, _ = package.split("-")
-    gateway = rattler.Gateway(cache_dir=folder / "lists")
-    found = await gateway.query(["conda-forge"], ["linux-64"], [f"{name} =={version}"], recursive=False)
-    url = next(record.url for record in found[0] if record.file_name == package)
-    await download_to_path(rattler.Client(), url, folder / package)
-
-
-asyncio.run(download(sys.argv[1], pathlib.Path(sys.argv[2])))
-PYTHON
-}
-
 fetch() {
-  "$root/scripts/install_packages.sh" powershell-engine
-  if [[ ! -e $cache/$package ]]; then
-    echo "downloading PowerShell $version, 67 MB, for the tests of tbx's scripts" >&2
-    export -f download
-    export scratch client package
-    timeout "$download_seconds" bash -euc download >"$scratch/log" 2>&1 || {
-      tail -n 2 "$scratch/log" >&2
-      fail "PowerShell $version could not be downloaded. Connect this machine to the internet, or install PowerShell $version"
-    }
-    echo "$package_sum  $scratch/$package" | sha256sum --check --quiet || fail "$package is damaged: run this again"
-    mv "$scratch/$package" "$cache"
-  fi
-  python3 -m zipfile -e "$cache/$package" "$scratch/package"
-  tar --extract --zstd --file "$scratch/package/pkg-${package%.conda}.tar.zst" --directory "$scratch" powershell
-  mv "$scratch/powershell" "$new"
+  "$root/scripts/unpack_conda_package.sh" "$package" "$package_sum" "$scratch/package" ||
+    fail "the tests of tbx's scripts need PowerShell $version: let it be downloaded, or install it"
+  mv "$scratch/package/powershell" "$new"
 }
 
 compile() {

@@ -120,7 +120,7 @@ TEST_F(RealTalos, OnASwitchOfItsOwnAnswersWithoutTbxWhenTheHostHasRestarted) {
     - {chart: ./charts/real-traefik, values: {service: {spec: {type: ClusterIP}}, ports: {web: {hostPort: 80}}},
        name: traefik}
   routes: {traefik.real.local: traefik})";
-  write_cluster("", "network: {ownSwitch: true}" + (has_traefik() ? dashboard : ""));
+  write_cluster("", "network: {ownSwitch: true}" + dashboard);
   converge_in_time();
   const std::string node = own_address_in(answer_of({"etcd", "members"}));
   const std::vector<std::string> boot = {"-n", node, "read", "/proc/sys/kernel/random/boot_id"};
@@ -128,8 +128,8 @@ TEST_F(RealTalos, OnASwitchOfItsOwnAnswersWithoutTbxWhenTheHostHasRestarted) {
   host().control({"reboot-host"});  // the Default Switch has another subnet then
   EXPECT_NE(answer_by_talosconfig(boot, before), before);
   EXPECT_EQ(kubernetes_nodes(), "node/real-cp-01\n");
-  if (has_traefik()) await_dashboard("traefik.real.local");
-  show(has_traefik() ? "talosctl, kubectl and the dashboard answer" : "no dashboard was opened: Traefik is missing");
+  await_dashboard("traefik.real.local");
+  show("talosctl, kubectl and the dashboard answer");
   tbx(0, "plan cluster.yaml --detailed-exitcode");
 }
 

@@ -206,8 +206,6 @@ std::string RealTalos::answer_by_talosconfig(const std::vector<std::string>& arg
   return answer;
 }
 
-bool RealTalos::has_traefik() { return fs::exists(lab_programs() / "traefik"); }
-
 void RealTalos::await_dashboard(const std::string& host) {
   wait_until(host + " answers", [&] { return opened(host, "/dashboard/") == "HTTP 200"; });
 }

@@ -43,8 +43,6 @@ class RealTalos : public WholeStack {
   static std::string kubernetes_nodes() { return answer_of_kubernetes({"get", "nodes", "-o", "name"}); }
   /// What talosctl prints, by nothing but the talosconfig that tbx wrote. Asked until it is other than `before`.
   static std::string answer_by_talosconfig(const std::vector<std::string>& arguments, const std::string& before = "");
-  /// Whether the nodes' registry has Traefik: scripts/lab_tools.sh installs it only where it finds micromamba.
-  static bool has_traefik();
   /// Opens Traefik's dashboard as a browser does, by the hosts file, until it answers.
   static void await_dashboard(const std::string& host);
   /// Asks the Kubernetes API each second, by the kubeconfig as it is then, while `work` runs. Seconds between two
