@@ -168,6 +168,7 @@ CommandResult Lab::run(Words words, int code, const std::string& input, Stage st
   Words lab = in_folder("lab", words);
   lab.insert(lab.end(), {"--sim-systems", "hyperv", "--pace", pace});
   const CommandResult result = run_tbx(lab, input, stage);
+  if (command == "apply") applies_ += result.err;
   if (command == "plan" && code == 0 && result.code == 0 &&
       std::ranges::find(words, "--detailed-exitcode") != words.end()) {
     expect_same_observed();
@@ -215,7 +216,7 @@ std::string Lab::disturb(const std::string& verb, const Words& arguments) {
 void Lab::expect_same_observed() {
   const CommandResult lab = run_tbx({"observe", "lab/cluster.yaml", "--sim", "lab/w.json", "--sim-systems", "hyperv"});
   const CommandResult twin = run_tbx({"observe", "twin/cluster.yaml", "--sim", "twin/w.json"});
-  EXPECT_EQ(differences(comparable(lab.out), comparable(twin.out)), "");
+  EXPECT_EQ(differences(comparable(lab.out), comparable(twin.out)), "") << "in the lab, tbx said:\n" << applies_;
 }
 
 }  // namespace tbx::test

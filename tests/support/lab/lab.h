@@ -54,6 +54,7 @@ class Lab {
 
   std::unique_ptr<LabProcess> process_;
   std::vector<std::string> alarmed_;  ///< nodes whose etcd has an alarm
+  std::string applies_;               ///< the progress of all applies so far: a retry in it may explain a difference
 };
 
 }  // namespace tbx::test
