@@ -35,10 +35,10 @@ target_link_libraries(tbx_specs ${tbx_specs_scope} tbx_libraries)
 tbx_embed(tbx_specs)
 set(beside_planner adopt drift explain health overview page run saved watch)  # their speed matters little
 list(TRANSFORM beside_planner PREPEND engine/)
-tbx_library(engine_small small ${beside_planner})
-target_link_libraries(tbx_engine_small PUBLIC tbx_specs)
+tbx_library(engine_light light ${beside_planner})
+target_link_libraries(tbx_engine_light PUBLIC tbx_specs)
 tbx_library(engine fast engine/* EXCEPT ${beside_planner})
-target_sources(tbx_engine PRIVATE $<TARGET_OBJECTS:tbx_engine_small>)
+target_sources(tbx_engine PRIVATE $<TARGET_OBJECTS:tbx_engine_light>)
 target_link_libraries(tbx_engine ${tbx_engine_scope} tbx_specs)
 
 # spdlog without the copy of fmt that it brings.
@@ -46,7 +46,7 @@ set_source_files_properties(providers/local/call_log.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS SPDLOG_FMT_EXTERNAL)
 set(shared_rooms process local credentials kubectl powershell)  # what several providers use
 list(TRANSFORM shared_rooms PREPEND providers/ OUTPUT_VARIABLE shared_folders)
-tbx_library(providers small providers ${shared_folders})
+tbx_library(providers light providers ${shared_folders})
 target_link_libraries(tbx_providers ${tbx_providers_scope} tbx_engine ZLIB::ZLIB)
 if(TARGET Boost::filesystem)
   target_link_libraries(tbx_providers ${tbx_providers_scope} Boost::filesystem)
@@ -65,8 +65,8 @@ set(providers)
 foreach(folder IN LISTS provider_folders)
   get_filename_component(provider "${folder}" NAME)
   if(IS_DIRECTORY "${folder}" AND NOT provider IN_LIST shared_rooms)
-    set(goal small)
-    if(provider MATCHES "^(sim|downloads)$")  # they compute: worlds, and disk images
+    set(goal light)
+    if(provider STREQUAL "downloads")  # it unpacks disk images
       set(goal fast)
     endif()
     tbx_library(${provider} ${goal} providers/${provider} providers/${provider}/*)
@@ -77,7 +77,7 @@ endforeach()
 target_link_libraries(tbx_downloads PUBLIC tbx_zstd)
 target_link_libraries(tbx_images PUBLIC tbx_archive ZLIB::ZLIB)
 
-tbx_library(cli small cli cli/* cli/*/* EXCEPT cli/main.cpp)
+tbx_library(cli light cli cli/* cli/*/* EXCEPT cli/main.cpp)
 target_link_libraries(tbx_cli ${tbx_cli_scope} ${providers} tbx_providers CLI11::CLI11)
 
 if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/cli/main.cpp")

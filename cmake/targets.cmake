@@ -25,13 +25,13 @@ if(TBX_SANITIZE)
   target_compile_options(tbx_sanitizer INTERFACE -Wno-error)
   add_link_options(-fsanitize=${TBX_SANITIZE})
 endif()
-# A library is optimised to be fast or to be small. Code that spends its time waiting for programs or people gains nothing
+# A library is optimised fully ("fast") or lightly. Code that spends its time waiting for programs or people gains nothing
 # from -O2, which takes g++ much longer.
 add_library(tbx_fast INTERFACE)
-add_library(tbx_small INTERFACE)
+add_library(tbx_light INTERFACE)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT TBX_SANITIZE)
-  # With -Os, g++ takes checked values of std::optional for uninitialised (GCC bug 80635).
-  target_compile_options(tbx_small INTERFACE "$<$<CONFIG:Release>:-Os;-Wno-maybe-uninitialized>")
+  # Below -O2, g++ takes checked values of std::optional for uninitialised (GCC bug 80635).
+  target_compile_options(tbx_light INTERFACE "$<$<CONFIG:Release>:-O1;-Wno-maybe-uninitialized>")
 endif()
 if(TBX_PRECOMPILE)
   # What ccache needs, so that a file which uses a precompiled header can be served from the cache.
@@ -113,7 +113,7 @@ function(tbx_join_tests variable)
   set(${variable} ${joined} PARENT_SCOPE)
 endfunction()
 
-# tbx_library(NAME fast|small FOLDER ... [EXCEPT PATH ...]): library tbx_NAME of all sources right in these folders, whose names
+# tbx_library(NAME fast|light FOLDER ... [EXCEPT PATH ...]): library tbx_NAME of all sources right in these folders, whose names
 # may hold wildcards. Without sources it is an interface library. Sets tbx_NAME_scope to PUBLIC or INTERFACE, for
 # target_link_libraries.
 function(tbx_library name goal)
@@ -142,10 +142,10 @@ function(tbx_library name goal)
   endif()
 endfunction()
 
-# One precompiled header for the fast libraries, and one for the small ones. It holds the project's own headers that most
+# One precompiled header for the fast libraries, and one for the light ones. It holds the project's own headers that most
 # files read, too; what a file may include is checked without it (tests, lint).
 if(TBX_PRECOMPILE)
-  foreach(goal fast small)
+  foreach(goal fast light)
     add_library(tbx_${goal}_headers OBJECT "${CMAKE_SOURCE_DIR}/cmake/headers.cpp")
     target_link_libraries(tbx_${goal}_headers PRIVATE tbx_options tbx_sanitizer tbx_${goal} tbx_libraries)
     tbx_precompile(tbx_${goal}_headers <fmt/format.h> <nlohmann/json.hpp> <tl/expected.hpp> <algorithm> <functional> <map>
