@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <future>
 
 #include "cli/reports/cluster_page.h"
 #include "cli/reports/facts_age.h"
@@ -25,10 +26,13 @@ std::vector<ActionId> chain_of(const Plan& plan) {
 std::string plan_as_text(const PlanView& view) { return plan_text(view.plan, view.wanted, view.streams, view.times); }
 
 std::string plan_as_json(const PlanView& view) {
+  // Beside the timeline: for 1,000 nodes, each takes a tenth of the whole command.
+  auto digests = std::async(std::launch::async, [&] {
+    if (view.digests != nullptr) return *view.digests;
+    return PlanDigests{.spec_digest = spec_digest(view.wanted), .observed_digest = observed_digest(view.found)};
+  });
   const Timeline timeline = timeline_of(view.plan);
-  if (view.digests != nullptr) return plan_to_json(view.plan, *view.digests, &timeline);
-  return plan_to_json(
-      view.plan, {.spec_digest = spec_digest(view.wanted), .observed_digest = observed_digest(view.found)}, &timeline);
+  return plan_to_json(view.plan, digests.get(), &timeline);
 }
 
 std::string plan_as_markdown(const PlanView& view) {

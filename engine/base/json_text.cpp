@@ -1,14 +1,21 @@
 #include "engine/base/json_text.h"
 
 #include <algorithm>
+#include <array>
 
 #include <nlohmann/json.hpp>
 
 namespace tbx {
 
 bool needs_no_escapes(std::string_view text) {
-  return std::ranges::all_of(
-      text, [](char letter) { return letter >= ' ' && letter < 0x7f && letter != '"' && letter != '\\'; });
+  // A table, since every byte of a plan in JSON passes here.
+  static constexpr auto is_plain = [] {
+    std::array<bool, 256> table{};
+    for (std::size_t letter = ' '; letter <= '~'; ++letter) table[letter] = letter != '"' && letter != '\\';
+    return table;
+  }();
+  return std::all_of(text.begin(), text.end(),
+                     [](char letter) { return is_plain[static_cast<unsigned char>(letter)]; });
 }
 
 std::string json_text(std::string_view text) {

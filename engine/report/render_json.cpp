@@ -152,8 +152,9 @@ void append_limits(std::string& out, const Plan& plan) {
 }  // namespace
 
 void append_key(std::string& out, std::string_view name) {
-  if (out.back() != '{') out += ", ";
-  ((out += '"') += name) += "\": ";
+  using namespace std::string_view_literals;
+  out += out.back() == '{' ? "\""sv : ", \""sv;
+  (out += name) += "\": "sv;
 }
 
 void append_field(std::string& out, std::string_view name, std::string_view text) {
