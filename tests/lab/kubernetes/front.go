@@ -48,7 +48,10 @@ func newFront(k *Kubernetes) (*front, error) {
 // they are asked each time, without the lock.
 func (k *Kubernetes) Serve(listener net.Listener, certificate func() (*tls.Certificate, error), release func() string) (stop func()) {
 	f := k.front
-	proxy := &httputil.ReverseProxy{Transport: f.transport, FlushInterval: -1, Rewrite: f.rewrite, ErrorLog: log.New(io.Discard, "", 0)}
+	proxy := &httputil.ReverseProxy{Transport: f.transport, FlushInterval: -1, Rewrite: f.rewrite, ErrorLog: log.New(io.Discard, "", 0),
+		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
+			http.Error(w, "the lab's proxy: "+err.Error(), http.StatusBadGateway)
+		}}
 	server := &http.Server{ReadHeaderTimeout: 30 * time.Second, ErrorLog: log.New(io.Discard, "", 0),
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if r.URL.Path == "/version" && r.Method == http.MethodGet {

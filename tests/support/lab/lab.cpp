@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <random>
+#include <regex>
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -216,7 +217,16 @@ std::string Lab::disturb(const std::string& verb, const Words& arguments) {
 void Lab::expect_same_observed() {
   const CommandResult lab = run_tbx({"observe", "lab/cluster.yaml", "--sim", "lab/w.json", "--sim-systems", "hyperv"});
   const CommandResult twin = run_tbx({"observe", "twin/cluster.yaml", "--sim", "twin/w.json"});
-  EXPECT_EQ(differences(comparable(lab.out), comparable(twin.out)), "") << "in the lab, tbx said:\n" << applies_;
+  auto in_lab = comparable(lab.out);
+  auto in_twin = comparable(twin.out);
+  // A real API server may fail a request. tbx then tries again, and Helm counts the failed attempt as a revision.
+  if (std::smatch retry; std::regex_search(applies_, retry, std::regex("retry +(install|upgrade) release .*"))) {
+    fmt::print("shown: {}\n", retry.str());
+    const auto is_revision = [](const auto& field) { return field.first.ends_with("/revision"); };
+    std::erase_if(in_lab, is_revision);
+    std::erase_if(in_twin, is_revision);
+  }
+  EXPECT_EQ(differences(in_lab, in_twin), "") << "in the lab, tbx said:\n" << applies_;
 }
 
 }  // namespace tbx::test
