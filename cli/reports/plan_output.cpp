@@ -26,7 +26,7 @@ std::vector<ActionId> chain_of(const Plan& plan) {
 std::string plan_as_text(const PlanView& view) { return plan_text(view.plan, view.wanted, view.streams, view.times); }
 
 std::string plan_as_json(const PlanView& view) {
-  // Beside the timeline: for 1,000 nodes, each takes a tenth of the whole command.
+  // The digests and the timeline are both slow for a large cluster, so they are computed at the same time.
   auto digests = std::async(std::launch::async, [&] {
     if (view.digests != nullptr) return *view.digests;
     return PlanDigests{.spec_digest = spec_digest(view.wanted), .observed_digest = observed_digest(view.found)};

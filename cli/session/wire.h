@@ -70,6 +70,7 @@ class Outside {
   ClusterSpec spec_;
 };
 
+/// The error for a bundle that is to be packed or unpacked while Hyper-V is simulated.
 tl::unexpected<Error> no_bundle_of_simulated_host();
 
 /// That of --log, else of TBX_LOG; where all is simulated, one of that name beside the world. Empty: none is wanted.
