@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
-# Unpacks one package of conda-forge for Linux x86-64, without its dependencies. It needs no conda: it downloads the
-# package once, checks it, and keeps it in ~/.cache/tbx-conda.
-# usage: scripts/unpack_conda_package.sh PACKAGE SHA256 FOLDER     (PACKAGE: NAME-VERSION-BUILD.conda)
+# Unpacks packages of conda-forge for Linux x86-64, without their dependencies. The script needs no conda: it downloads
+# each package once, checks it, and keeps it in ~/.cache/tbx-conda.
+# usage: scripts/unpack_conda_package.sh PACKAGE SHA256 FOLDER [PACKAGE SHA256 FOLDER …]
+# PACKAGE is a file name, NAME-VERSION-BUILD.conda or NAME-VERSION-BUILD.tar.bz2.
 set -euo pipefail
-package=$1
-package_sum=$2
-folder=$3
 
 # The client for packages of conda, 25 MB, which is deleted after the download.
 client='py-rattler==0.28.0 --hash=sha256:4f4ab1d34d5394e7ce130a86e59009c95ace4f5757d9c3af04de1351bcea47eb'
@@ -17,10 +15,11 @@ fail() {
   exit 1
 }
 
+# download PACKAGE…: puts the packages into $scratch.
 download() {
   python3 -m venv "$scratch/python"
   "$scratch/python/bin/pip" install --quiet --no-deps --require-hashes --requirement <(echo "$client")
-  "$scratch/python/bin/python" - "$package" "$scratch" <<'PYTHON'
+  "$scratch/python/bin/python" - "$scratch" "$@" <<'PYTHON'
 import asyncio
 import pathlib
 import sys
@@ -29,32 +28,55 @@ import rattler
 from rattler.package_streaming import download_to_path
 
 
-async def download(package: str, folder: pathlib.Path) -> None:
-    name, version, _ = package.rsplit("-", 2)
+async def download(folder: pathlib.Path, packages: list[str]) -> None:
+    specs = ["{} =={}".format(*package.rsplit("-", 2)) for package in packages]
     gateway = rattler.Gateway(cache_dir=folder / "lists")
-    found = await gateway.query(["conda-forge"], ["linux-64"], [f"{name} =={version}"], recursive=False)
-    url = next(record.url for record in found[0] if record.file_name == package)
-    await download_to_path(rattler.Client(), url, folder / package)
+    found = await gateway.query(["conda-forge"], ["linux-64"], specs, recursive=False)
+    urls = {record.file_name: record.url for record in found[0]}
+    client = rattler.Client()
+    await asyncio.gather(*(download_to_path(client, urls[package], folder / package) for package in packages))
 
 
-asyncio.run(download(sys.argv[1], pathlib.Path(sys.argv[2])))
+asyncio.run(download(pathlib.Path(sys.argv[1]), sys.argv[2:]))
 PYTHON
 }
 
+# unpack PACKAGE FOLDER
+unpack() {
+  mkdir -p "$2"
+  if [[ $1 == *.tar.bz2 ]]; then
+    python3 -m tarfile -e "$cache/$1" "$2"
+  else
+    python3 -m zipfile -e "$cache/$1" "$scratch/zip"
+    tar --extract --zstd --file "$scratch/zip/pkg-${1%.conda}.tar.zst" --directory "$2"
+  fi
+}
+
+(($# > 0 && $# % 3 == 0)) || fail "give PACKAGE SHA256 FOLDER for each package"
+declare -A sums folders
+missing=()
+while (($#)); do
+  sums[$1]=$2
+  folders[$1]=$3
+  [[ -e $cache/$1 ]] || missing+=("$1")
+  shift 3
+done
+
 "$(dirname "$0")/install_packages.sh" conda-package
-mkdir -p "$cache" "$folder"
+mkdir -p "$cache"
 scratch=$(mktemp -d "$cache/new.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
-if [[ ! -e $cache/$package ]]; then
-  echo "downloading $package" >&2
+if ((${#missing[@]})); then
+  echo "downloading ${missing[*]}" >&2
   export -f download
-  export scratch client package
-  timeout "$download_seconds" bash -euc download >"$scratch/log" 2>&1 || {
+  export scratch client
+  timeout "$download_seconds" bash -euc 'download "$@"' download "${missing[@]}" >"$scratch/log" 2>&1 || {
     tail -n 2 "$scratch/log" >&2
-    fail "$package could not be downloaded: connect this machine to the internet"
+    fail "${missing[*]} could not be downloaded: connect this machine to the internet"
   }
-  echo "$package_sum  $scratch/$package" | sha256sum --check --quiet || fail "$package is damaged: run this again"
-  mv "$scratch/$package" "$cache"
+  for package in "${missing[@]}"; do
+    echo "${sums[$package]}  $scratch/$package" | sha256sum --check --quiet || fail "$package is damaged: run this again"
+    mv "$scratch/$package" "$cache"
+  done
 fi
-python3 -m zipfile -e "$cache/$package" "$scratch/package"
-tar --extract --zstd --file "$scratch/package/pkg-${package%.conda}.tar.zst" --directory "$folder"
+for package in "${!folders[@]}"; do unpack "$package" "${folders[$package]}"; done
