@@ -30,6 +30,9 @@ func packCharts(folder string) (map[string]chart, error) {
 	}
 	all := map[string]chart{}
 	for _, entry := range entries {
+		if !entry.IsDir() {
+			continue
+		}
 		if all[entry.Name()], err = packChart(filepath.Join(folder, entry.Name())); err != nil {
 			return nil, err
 		}
