@@ -1,4 +1,4 @@
-// What Kubernetes and its agent are handed of the machines of a cluster.
+// What Kubernetes and its agent need to know about the machines of a cluster.
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 
 // kubeletState is the kubelet's part of a boot.
 type kubeletState struct {
-	register bool                // it started and has not yet written its Node
+	register bool                // the kubelet has started, and has not yet written its Node
 	status   *k8s.NodeStatusSpec // what Talos knows of the Node
 }
 
@@ -76,7 +76,7 @@ func (c *Cluster) kubelets() map[string]*agent.Kubelet {
 	return all
 }
 
-// noteNode keeps what is told of the Node; the first time shows that the kubelet has registered.
+// noteNode stores the Node's status. The first call shows that the kubelet has registered.
 func (b *Boot) noteNode(lab *Lab) func(*k8s.NodeStatusSpec) {
 	return func(status *k8s.NodeStatusSpec) {
 		lab.mu.Lock()
@@ -101,7 +101,7 @@ func wantedTaints(config *nodeconfig.Config) []corev1.Taint {
 	return all
 }
 
-// staticPods by component; the lab is locked.
+// staticPods returns the static pods by component. The caller holds the lab's lock.
 func (n *Node) staticPods() map[string]agent.StaticPod {
 	config, state := n.boot.config, n.boot.state
 	return map[string]agent.StaticPod{
@@ -114,7 +114,7 @@ func (n *Node) staticPods() map[string]agent.StaticPod {
 	}
 }
 
-// servesKubernetes: a control plane whose member votes, in an etcd with a leader.
+// servesKubernetes is true for a control plane whose etcd member votes, while etcd has a leader.
 func (n *Node) servesKubernetes() bool {
 	if !n.configured() || !n.boot.config.ControlPlane() || !n.boot.etcd.running || n.boot.busy {
 		return false
@@ -151,7 +151,7 @@ func (n *Node) kubernetesCertificate() (*tls.Certificate, error) {
 	})
 }
 
-// kubernetesRelease is the one that the config names, such as v1.35.2.
+// kubernetesRelease returns the release that the config names, such as v1.35.2.
 func (n *Node) kubernetesRelease() string {
 	n.lab.mu.Lock()
 	defer n.lab.mu.Unlock()

@@ -1,5 +1,5 @@
-// Container images on a node. They are there whenever something wants them, unless the lab is offline: then they come from the medium
-// in the machine's drive, or not at all.
+// Container images on a node. Every pull succeeds, unless the lab is offline: then only the images on the medium in the
+// machine's drive are available.
 package main
 
 import (
@@ -20,7 +20,7 @@ type images struct {
 	machined *machined
 }
 
-// Pull is what talosctl 1.13 and newer ask for.
+// Pull serves the image pull of talosctl 1.13 and newer.
 func (i images) Pull(in *machine.ImageServicePullRequest, stream grpc.ServerStreamingServer[machine.ImageServicePullResponse]) error {
 	if err := i.machined.pull(in.GetImageRef()); err != nil {
 		return err
@@ -36,7 +36,7 @@ func (m *machined) pull(image string) error {
 	return m.locked(func() error { return m.node.pull(image) })
 }
 
-// pull: the lab is locked.
+// pull makes an image available on the node. The caller holds the lab's lock.
 func (n *Node) pull(image string) error {
 	if !n.lab.options.Offline || slices.Contains(n.disk.Images, image) {
 		return nil
@@ -54,8 +54,8 @@ func (n *Node) pull(image string) error {
 	return nil
 }
 
-// ownImages are those that Talos itself starts on the node, as far as its config names them. What it does not name, such as etcd, is a
-// matter of the node's release.
+// ownImages returns the images that Talos itself starts on the node, as far as the config names them. The others, such as
+// etcd's, depend on the node's release.
 func (n *Node) ownImages() []string {
 	config := n.boot.config
 	all := []string{config.K8sKubeletConfig().Image()}

@@ -1,29 +1,29 @@
-// Package host is what lies below the lab, whoever plays it: machines, disks, addresses.
+// Package host describes the host below the lab, simulated or stand-in: its machines, disks and addresses.
 package host
 
 import "context"
 
 // Source is a host whose machines have no guests of their own: the lab's Talos is what runs in them.
 type Source interface {
-	// Next gives the host as it is now, or nothing where it is as it was.
+	// Next returns the host's current state, or nothing if the state has not changed.
 	Next(ctx context.Context) (*World, error)
 	// Stamp differs with each change of the host.
 	Stamp() string
 	// PowerOff tells the host that a machine switched itself off, as a guest does.
 	PowerOff(machine Machine) error
-	// Serves tells the host which addresses of services it met at this machine's card, and at no other.
+	// Serves tells the host which service addresses answer at this machine's network card.
 	Serves(machine Machine, addresses []string) error
 }
 
-// World is the document that `tbx world FILE show --format json` prints; of a stand-in host the lab makes it itself.
+// World is the document that `tbx world FILE show --format json` prints. For a stand-in host, the lab builds it.
 type World struct {
-	Stamp         string `json:"-"` // of the host when it was like this
+	Stamp         string `json:"-"` // the host's stamp when this state was read
 	FormatVersion int    `json:"format_version"`
 	Switch        struct {
 		Subnet  string `json:"subnet"`
 		Gateway string `json:"gateway"`
 	} `json:"switch"`
-	Own      []Switch  `json:"-"`      // beside that one, each of a cluster; of a stand-in host alone
+	Own      []Switch  `json:"-"`      // the clusters' own switches; only a stand-in host has them
 	Hidden   []string  `json:"hidden"` // systems that must not answer: talos, kubernetes
 	Machines []Machine `json:"machines"`
 	Disks    []struct {
@@ -34,10 +34,10 @@ type World struct {
 	} `json:"disks"`
 }
 
-// Switch is one without DHCP.
+// Switch is a cluster's own switch, which has no DHCP.
 type Switch struct {
 	ID      string
-	Address string // of the host, such as 10.77.5.1/24; empty: it has none there
+	Address string // the host's address on the switch, such as 10.77.5.1/24; empty if it has none
 }
 
 // Machine is one VM.
@@ -51,11 +51,11 @@ type Machine struct {
 	Address string `json:"address"` // by DHCP
 	Disk    string `json:"disk"`
 	Image   string `json:"image"` // what it boots from a blank disk: the ISO v1.12.4-amd64; or what its disk is a copy of: v1.12.4-amd64.vhdx
-	Medium  string `json:"-"`     // the file of this machine that lies in the drive; of a stand-in host alone
+	Medium  string `json:"-"`     // the file in the machine's DVD drive; only a stand-in host has one
 	VM      `json:"-"`
 }
 
-// VM is what a real guest needs besides; of a stand-in host alone.
+// VM holds the further settings that QEMU needs. Only a stand-in host has them.
 type VM struct {
 	Processors    int
 	Memory        int64   // bytes
@@ -63,13 +63,13 @@ type VM struct {
 	DiskFile      string  // on this machine
 	ShutdownAsked int64   // when the host last asked the guest to shut down
 	Cards         [2]Card // in the order in which the VM got them; most VMs have one
-	OwnCard       Card    // the one for the cluster's own switch, if it has two
+	OwnCard       Card    // the card on the cluster's own switch, if the VM has two
 }
 
 // Card is a network card.
 type Card struct {
 	MAC       string
-	Switch    string // its ID; empty: none
+	Switch    string // the switch's ID; empty if the card is not connected
 	Unplugged int    // how often it was disconnected
 }
 

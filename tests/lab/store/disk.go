@@ -14,7 +14,7 @@ type Disk struct {
 	Staged   string   `json:"staged"` // version of an upgrade that waits for the next boot
 	Etcd     string   `json:"etcd"`   // the etcd whose data it holds, empty when there is none
 	MemberID uint64   `json:"member_id"`
-	Images   []string `json:"images"` // pulled, where that matters
+	Images   []string `json:"images"` // the pulled images, recorded while the lab is offline
 
 	path string
 }
@@ -34,7 +34,7 @@ func OpenDisk(state, id string) (*Disk, error) {
 // Save writes the disk as it is now.
 func (d *Disk) Save() error { return Save(d.path, d) }
 
-// Wipe forgets what the labels of a reset name: the whole disk when there are none.
+// Wipe clears the partitions that a reset names by label, or the whole disk if it names none.
 func (d *Disk) Wipe(labels []string) {
 	if len(labels) == 0 {
 		*d = Disk{ID: d.ID, path: d.path}

@@ -17,8 +17,8 @@ import (
 	"github.com/siderolabs/go-blockdevice/v2/blkid"
 )
 
-// HasImage tells why a node can't take an image from the medium in this file; nil where it can. What is on a medium is unpacked below
-// the state folder when it is first asked for.
+// HasImage returns why a node can't take an image from the medium in this file, or nil if it can. The first call unpacks the
+// medium below the state folder.
 func HasImage(state, medium, image, processor string) error {
 	name, err := reference.ParseDockerRef(image)
 	if err != nil {
@@ -41,7 +41,7 @@ func HasImage(state, medium, image, processor string) error {
 	return cache.has(name, processor)
 }
 
-// imageCache is the folder of that name on a medium.
+// imageCache is the folder of the image cache on a medium.
 type imageCache string
 
 func (c imageCache) has(image reference.Named, processor string) error {
@@ -89,7 +89,7 @@ func digestFor(index *v1.IndexManifest, processor string) string {
 // DigestOf is how registries name what they hold.
 func DigestOf(content []byte) string { return fmt.Sprintf("sha256:%x", sha256.Sum256(content)) }
 
-// part is what goes by its digest, and has it.
+// part reads the file that has a digest as its name, and checks the digest.
 func (c imageCache) part(folder, digest string) ([]byte, error) {
 	content, err := c.read(folder + "/" + strings.Replace(digest, ":", "-", 1))
 	if err == nil && DigestOf(content) != digest {

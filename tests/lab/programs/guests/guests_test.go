@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-func TestAProgramThatRunsBesideItsGuestFindsItsFilesAndServersHere(t *testing.T) {
+func TestGuestPathsAndPortsAreRewrittenForThisMachine(t *testing.T) {
 	const there = "--tls-cert-file=/system/secrets/a.crt --etcd-servers=https://localhost:2379 server: https://127.0.0.1:7445"
 	const want = "--tls-cert-file=/tmp/x/system/secrets/a.crt --etcd-servers=https://localhost:4002 server: https://127.0.0.1:4001"
 	if got := here(there, "/tmp/x", 4001, 4002); got != want {
@@ -64,7 +64,7 @@ func TestTheRegistryHasAnImageForEachProgramAndGivesPartsOfIt(t *testing.T) {
 	}
 }
 
-func TestAProgramOfKubernetesIsOfTheReleaseThatIsAskedFor(t *testing.T) {
+func TestKubernetesProgramsReportTheRequestedRelease(t *testing.T) {
 	folder := t.TempDir()
 	if err := os.WriteFile(filepath.Join(folder, "kubelet-1.35.4"), []byte("this is v1.35.4"), 0o600); err != nil {
 		t.Fatal(err)

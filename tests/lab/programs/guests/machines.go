@@ -17,7 +17,7 @@ import (
 	"tbx/lab/host"
 )
 
-// Debian's package ovmf: UEFI, as VMs of generation 2 have it.
+// The UEFI firmware from Debian's package ovmf. VMs of generation 2 start by UEFI too.
 const (
 	firmware          = "/usr/share/OVMF/OVMF_CODE_4M.fd"
 	firmwareVariables = "/usr/share/OVMF/OVMF_VARS_4M.fd"
@@ -42,7 +42,7 @@ type machine struct {
 	monitor string // a socket that takes QEMU's commands
 }
 
-// follow brings the VMs to what the host says of them.
+// follow starts, stops and changes the VMs to match the host's state.
 func (m *machines) follow(wanted []host.Machine) {
 	there := map[string]bool{}
 	for _, next := range wanted {
@@ -95,7 +95,7 @@ func (m *machines) followCards(now *machine, next host.Machine) error {
 				"bus": freeSlot})
 			continue
 		}
-		// As Hyper-V does it: without a link for as long as it takes Linux to notice.
+		// Like Hyper-V, keep the link down until Linux has noticed.
 		now.say("set_link", map[string]any{"name": id, "up": false})
 		m.programs.cutEtcd(now.ID)
 		if err := m.network.connect(id, card.Switch); err != nil {
@@ -109,7 +109,7 @@ func (m *machines) followCards(now *machine, next host.Machine) error {
 	return nil
 }
 
-// notice tells the host of those that switched themselves off.
+// notice tells the host which VMs switched themselves off.
 func (m *machines) notice() {
 	for _, now := range m.running {
 		select {
@@ -250,7 +250,7 @@ func (m *machine) say(command string, arguments map[string]any) {
 	log.Printf("%s: %s %v: %v", m.Name, command, arguments, err)
 }
 
-// worksWithKVM starts a kernel to find out: /dev/kvm is there on machines, too, that run no ordinary one.
+// worksWithKVM starts a kernel to test KVM. Some machines have /dev/kvm but can't run an ordinary kernel with it.
 func worksWithKVM(ctx context.Context, kernel string) bool {
 	if kernel == "" || !exists("/dev/kvm") {
 		return false

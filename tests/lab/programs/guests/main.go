@@ -1,5 +1,5 @@
 // Guests lets the machines of a stand-in host run for real: each is a VM under QEMU that starts from the virtual disk which tbx
-// wrote. The network is one of its own, without a way out, unless --internet asks for one.
+// wrote. The VMs' network has no way out, unless --internet asks for one.
 package main
 
 import (
@@ -69,7 +69,7 @@ func run(ctx context.Context, source *host.StateFile, options Options) error {
 	machines := &machines{options: options, source: source, network: network, programs: programs, accelerated: accelerated,
 		running: map[string]*machine{}}
 	defer machines.stopAll()
-	fmt.Printf("ready, %s\n", map[bool]string{true: "with KVM", false: "emulated"}[accelerated]) // who started it waits for this line
+	fmt.Printf("ready, %s\n", map[bool]string{true: "with KVM", false: "emulated"}[accelerated]) // the test waits for this line
 	for ctx.Err() == nil {
 		network.setInternet(!exists(filepath.Join(options.State, "offline")))
 		world, err := source.Next(ctx)

@@ -1,4 +1,4 @@
-// The network: a bridge as the host's switch, dnsmasq as its DHCP and DNS, and what is behind it: two addresses that stay, or the
+// The VMs' network: a bridge is the host's switch, and dnsmasq its DHCP and DNS. Behind it lie two fixed addresses, or the
 // internet.
 package main
 
@@ -87,8 +87,8 @@ func (n *network) setInternet(online bool) {
 
 func (n *network) leases() string { return filepath.Join(n.state, "leases") }
 
-// follow gives the bridge the switch's address, and hands out others of its subnet. Who has one of the last subnet keeps it, as behind
-// a real switch, until its cable was pulled.
+// follow gives the bridge the switch's address, and leases addresses of its subnet. As behind a real switch, a VM keeps its
+// address from the previous subnet until its cable is pulled.
 func (n *network) follow(subnet string) error {
 	if subnet == "" || subnet == n.subnet {
 		return nil
@@ -129,7 +129,7 @@ func (n *network) follow(subnet string) error {
 
 func bridgeOf(id string) string { return "own" + id[:min(8, len(id))] }
 
-// followOwn has a bridge for each switch of a cluster's own, with the host's address there. Nobody gives out addresses on it.
+// followOwn keeps a bridge for each cluster's own switch, with the host's address on it. These bridges have no DHCP.
 func (n *network) followOwn(switches []host.Switch) error {
 	there := map[string]bool{}
 	for _, each := range switches {
@@ -183,7 +183,7 @@ func (n *network) stopDHCP() {
 	}
 }
 
-// close leaves nothing behind where the network is that of the machine itself.
+// close removes what was set up, which matters when the VMs share this machine's network.
 func (n *network) close() {
 	n.stopDHCP()
 	if !n.leaves {
@@ -194,7 +194,7 @@ func (n *network) close() {
 	_ = n.followOwn(nil)
 }
 
-// macOf tells who asked from an address. A lease is a line: END MAC ADDRESS NAME CLIENT.
+// macOf returns the MAC that has leased an address. A lease is a line: END MAC ADDRESS NAME CLIENT.
 func (n *network) macOf(address string) string {
 	text, _ := os.ReadFile(n.leases())
 	for _, line := range strings.Split(string(text), "\n") {
@@ -205,9 +205,9 @@ func (n *network) macOf(address string) string {
 	return ""
 }
 
-// serveTime is the least that a time server is: SNTP, as RFC 4330 has it.
+// serveTime runs a minimal SNTP server (RFC 4330).
 func serveTime() error {
-	server, err := net.ListenPacket("udp4", internet+":123") // so that answers come from there
+	server, err := net.ListenPacket("udp4", internet+":123") // answers must come from this address
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-// Programs of emulated guests that run beside them, at full speed: tests/lab/programs/remote asks for them.
+// Runs the control plane's programs of emulated guests on this machine, at full speed. tests/lab/programs/remote asks for them.
 package main
 
 import (
@@ -35,7 +35,7 @@ type program struct {
 	ended   chan struct{}
 	port    int
 	folder  string
-	moved   func(string) string // says for this machine what was said for the guest
+	moved   func(string) string // rewrites the guest's paths and ports for this machine
 }
 
 // etcdWay leads from a port of this machine to the etcd of a guest, by connections that the guest made.
@@ -91,8 +91,8 @@ func (p *programs) asker(address string) string {
 	return p.guests[p.network.macOf(ip)]
 }
 
-// ServeHTTP starts a program anew with the arguments and files of the guest, and says at which port of this machine it listens. With
-// /files it takes other files for one that runs.
+// ServeHTTP restarts a program with the guest's arguments and files, and answers with the port on which it listens. A request to
+// /files replaces the files of a running program.
 func (p *programs) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	guest, name := p.asker(r.RemoteAddr), r.URL.Query().Get("name")
 	port, err := 0, error(nil)
@@ -187,7 +187,7 @@ var (
 	guestEtcd    = regexp.MustCompile(`(localhost|127\.0\.0\.1):2379`)
 )
 
-// here says for this machine what was said for the guest: places of files and of servers.
+// here rewrites the guest's paths and server addresses in a text for this machine.
 func here(text, folder string, api, etcd int) string {
 	text = guestFolders.ReplaceAllString(text, folder+"/$1/")
 	text = guestAPI.ReplaceAllString(text, fmt.Sprintf("$1:%d", api))
@@ -220,7 +220,7 @@ func unpack(files io.Reader, folder string, moved func(string) string) error {
 	}
 }
 
-// end wants the lock.
+// end kills a program. The caller holds the lock.
 func (p *programs) end(key string) {
 	if running := p.running[key]; running != nil {
 		_ = running.process.Process.Kill()
@@ -273,7 +273,7 @@ func (p *programs) wayToEtcd(guest string) (*etcdWay, error) {
 	return way, nil
 }
 
-// lead takes an offered connection; the byte tells the guest that it is used.
+// lead joins a client to a connection that the guest offered. One byte tells the guest that the connection is in use.
 func (w *etcdWay) lead(client net.Conn) {
 	defer client.Close()
 	select {

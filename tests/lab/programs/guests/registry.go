@@ -1,4 +1,4 @@
-// The registry from which the guests pull: images of the programs that were built for them. Whatever tag is asked for is there.
+// The registry from which the guests pull. It packs the lab's programs into images, under any tag that is asked for.
 package main
 
 import (
@@ -37,7 +37,7 @@ type registry struct {
 	images map[string]string // digests of manifests, by name and tag
 }
 
-// programsOfImages are what emulated guests get: the control plane's programs run beside them.
+// programsOfImages names the program in each image of an emulated guest. The control plane's programs run beside the guest.
 var programsOfImages = map[string]string{
 	"kubelet": "kubelet", "etcd": "etcd", "traefik": "traefik", "pause": "remote", "network": "remote",
 	"kube-apiserver": "remote", "kube-controller-manager": "remote", "kube-scheduler": "remote",
@@ -53,7 +53,7 @@ func (r *registry) image(name, tag string) (string, error) {
 		return known, nil
 	}
 	program, place := programsOfImages[name], "usr/local/bin/"+name
-	if program == "" || strings.HasPrefix(tag, "sha256-") { // by such a tag somebody looks for a signature
+	if program == "" || strings.HasPrefix(tag, "sha256-") { // such a tag asks for a signature
 		return "", nil
 	}
 	if name == "pause" || name == "network" {
@@ -82,14 +82,14 @@ func (r *registry) image(name, tag string) (string, error) {
 	return digest, err
 }
 
-// programOfRelease is a program that says of itself to be of this release: all of Kubernetes were built of one, and differ in nothing
-// else. So an upgrade is one for Talos, the kubelet and whoever looks at them.
+// programOfRelease returns a program. In those of Kubernetes it replaces the version text by `release`, so that Talos, the kubelet
+// and kubectl see an upgrade although the program is the same.
 func programOfRelease(folder, name, release string) ([]byte, error) {
 	data, err := os.ReadFile(filepath.Join(folder, name))
 	if err != nil {
 		return nil, err
 	}
-	built, _ := os.Readlink(filepath.Join(folder, name)) // kubelet-1.35.4
+	built, _ := os.Readlink(filepath.Join(folder, name)) // kubelet-1.34.3
 	own := "v" + strings.TrimPrefix(built, name+"-")
 	if strings.HasPrefix(name, "kube") && strings.HasPrefix(built, name+"-") && len(own) == len(release) {
 		data = bytes.ReplaceAll(data, []byte(own), []byte(release))
@@ -136,7 +136,7 @@ func (r *registry) add(entry, release string, layers [][]byte) (string, error) {
 }
 
 func (r *registry) keep(kind types.MediaType, data []byte) string {
-	digest, _, _ := v1.SHA256(bytes.NewReader(data)) // memory can be read
+	digest, _, _ := v1.SHA256(bytes.NewReader(data)) // reading from memory can't fail
 	r.blobs[digest.String()] = blob{kind, data}
 	return digest.String()
 }

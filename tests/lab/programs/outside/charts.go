@@ -1,4 +1,4 @@
-// Charts, as repositories have them.
+// Packs charts, and lists them as a chart repository does.
 package main
 
 import (
@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 )
 
-// chart is a packed one.
+// chart is a packed chart.
 type chart struct {
 	name, version string
 	archive       []byte
@@ -75,7 +75,7 @@ func packChart(folder string) (chart, error) {
 	return chart{about.Name, about.Version, packed.Bytes()}, err
 }
 
-// indexOf is the index.yaml of a repository that has all of them.
+// indexOf returns the index.yaml of a repository with these charts.
 func indexOf(charts map[string]chart) ([]byte, error) {
 	type entry struct {
 		APIVersion string   `yaml:"apiVersion"`

@@ -1,5 +1,5 @@
-// Outside is the internet of a test: registries, chart repositories and releases, by their public names. Who has it as proxy and
-// trusts its certificates meets them there; nothing of it leaves this machine.
+// Outside stands in for the internet: registries, chart repositories and releases, under their public names. A client reaches
+// them by using it as its proxy and trusting its certificates. No request leaves this machine.
 package main
 
 import (
@@ -57,7 +57,7 @@ func serve(folder, charts, tools, disk, images string) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("ready http://%s\n", listener.Addr()) // who started it waits for this line
+	fmt.Printf("ready http://%s\n", listener.Addr()) // the test waits for this line
 	server := &http.Server{Handler: proxy, ReadHeaderTimeout: time.Minute}
 	return server.Serve(listener)
 }

@@ -1,4 +1,4 @@
-// An HTTPS proxy that answers itself, whoever is asked for.
+// An HTTPS proxy that answers every request itself.
 package main
 
 import (
@@ -35,7 +35,7 @@ func newProxy(answer http.Handler) (*proxy, error) {
 	return p, nil
 }
 
-// ServeHTTP takes over a connection that is to lead to a server outside.
+// ServeHTTP takes over a CONNECT request in place of the server that it names.
 func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	name, _, err := net.SplitHostPort(r.Host)
 	if err != nil || r.Method != http.MethodConnect {
@@ -70,7 +70,7 @@ func (p *proxy) certificate(name string) (*tls.Certificate, error) {
 	return certificate, err
 }
 
-// connections are a listener that is handed what others accepted.
+// connections is a listener that returns connections which the proxy has already accepted.
 type connections chan net.Conn
 
 func (c connections) Accept() (net.Conn, error) { return <-c, nil }

@@ -1,4 +1,4 @@
-// Who publishes what a cluster needs, by their paths: registries, chart repositories, and the releases of Talos and the tools.
+// Routes requests by their paths to the registry, the chart repository, and the releases of Talos and the tools.
 package main
 
 import (
@@ -25,7 +25,7 @@ type publishers struct {
 	registry http.Handler
 	charts   map[string]chart
 	tools    string
-	disk     string // a file, in place of a disk that is only pretended
+	disk     string // the file of a real disk image; empty serves a dummy
 }
 
 func newPublishers(charts map[string]chart, tools, disk, images string) *publishers {
@@ -36,7 +36,7 @@ func newPublishers(charts map[string]chart, tools, disk, images string) *publish
 	return &publishers{registry: all, charts: charts, tools: tools, disk: disk}
 }
 
-// imagesOf leads to the registry of real nodes. What no node of a test runs, such as CoreDNS, is its smallest image.
+// imagesOf forwards to the registry of real nodes. The pause image replaces images that no test runs, such as CoreDNS.
 func imagesOf(address string) http.Handler {
 	target, err := url.Parse(address)
 	if err != nil {
@@ -57,7 +57,7 @@ func imagesOf(address string) http.Handler {
 func give(w http.ResponseWriter, kind string, bytes []byte) {
 	w.Header().Set("Content-Type", kind)
 	w.Header().Set("Content-Length", strconv.Itoa(len(bytes)))
-	_, _ = w.Write(bytes) // nobody is left to tell
+	_, _ = w.Write(bytes) // a failure means that the client is gone
 }
 
 func (p *publishers) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -116,7 +116,7 @@ func (p *publishers) sums(folder string, files ...string) ([]byte, error) {
 	return lines.Bytes(), nil
 }
 
-// packedDisk is a disk on which its own address stands.
+// packedDisk returns a compressed dummy disk that holds its own URL path.
 func packedDisk(name string) ([]byte, error) {
 	encoder, err := zstd.NewWriter(nil)
 	if err != nil {
@@ -125,7 +125,7 @@ func packedDisk(name string) ([]byte, error) {
 	return encoder.EncodeAll([]byte(name), nil), nil
 }
 
-// tool is the program itself, of whatever release is asked for; Helm's comes in an archive.
+// tool returns the lab's copy of a tool, whatever release is asked for. Helm comes in an archive.
 func (p *publishers) tool(file string) ([]byte, error) {
 	name, _, _ := strings.Cut(file, "-")
 	program, err := os.ReadFile(filepath.Join(p.tools, path.Base(name)))

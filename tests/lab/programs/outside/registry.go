@@ -17,7 +17,7 @@ import (
 	"tbx/lab/store"
 )
 
-// registry makes what it is asked for, the same each time, and keeps its parts for the requests that follow.
+// registry generates each image on request, always with the same bytes, and keeps its parts for later requests.
 type registry struct {
 	charts map[string]chart
 
@@ -25,7 +25,7 @@ type registry struct {
 	parts map[string]part // by digest
 }
 
-// part is a manifest, or what one names.
+// part is a manifest, or a blob that a manifest names.
 type part struct {
 	kind  types.MediaType
 	bytes []byte
@@ -61,7 +61,7 @@ func (r *registry) make(name, tag string) (string, error) {
 		return digest, err
 	}
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
-	for _, processor := range []string{"amd64", "arm64"} { // as most images are there for both
+	for _, processor := range []string{"amd64", "arm64"} { // most public images exist for both
 		content := fmt.Sprintf("%s:%s for %s\n", name, tag, processor)
 		image, _, err := r.fill(mutate.MediaType(empty.Image, types.OCIManifestSchema1), []byte(content), types.OCILayer)
 		if err != nil {

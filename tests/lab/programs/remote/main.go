@@ -24,7 +24,7 @@ import (
 	"time"
 )
 
-// Where the host answers whatever its subnet is.
+// The host answers at this address, whatever its subnet is.
 const (
 	host        = "203.0.113.1"
 	programs    = host + ":8080"
@@ -54,7 +54,7 @@ func main() {
 	}
 }
 
-// podNetwork is for the plugins that each Talos has.
+// podNetwork is a CNI config that needs only the plugins which Talos brings.
 const podNetwork = `{"cniVersion": "1.0.0", "name": "pods", "plugins": [
   {"type": "bridge", "bridge": "cni0", "isGateway": true, "ipMasq": true,
    "ipam": {"type": "host-local", "ranges": [[{"subnet": "10.244.0.0/24"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
@@ -92,13 +92,13 @@ func run(ctx context.Context, name string) error {
 	for {
 		connection, err := listener.Accept()
 		if err != nil {
-			return nil // told to end
+			return nil // a signal closed the listener
 		}
 		go join(connection, fmt.Sprintf("%s:%d", host, there.Port))
 	}
 }
 
-// handOnChanges: Talos writes a new certificate when the node's address changes, and programs read it while they run.
+// handOnChanges sends changed files to the running program. Talos writes a new certificate when the node's address changes.
 func handOnChanges(ctx context.Context, name string, sent []byte) {
 	for ctx.Err() == nil {
 		time.Sleep(3 * time.Second)
