@@ -11,7 +11,7 @@
 #include "cli/session/load_spec.h"
 #include "cli/session/session.h"
 #include "cli/terminal/messages.h"
-#include "engine/health/finding_parts.h"
+#include "engine/facts/shell_words.h"
 #include "providers/access/users_kubeconfig.h"
 #include "providers/credentials/credentials.h"
 

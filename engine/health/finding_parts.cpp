@@ -1,17 +1,12 @@
 #include "engine/health/finding_parts.h"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 
 #include <fmt/format.h>
 
 namespace tbx {
 namespace {
-
-/// In UTF-8: the ASCII one, then those that typographers use.
-constexpr std::array<std::string_view, 5> shell_quotes{"'", "\xE2\x80\x98", "\xE2\x80\x99", "\xE2\x80\x9A",
-                                                       "\xE2\x80\x9B"};
 
 std::string as_windows_compares(std::string_view path) {
   std::string plain(path);
@@ -25,37 +20,12 @@ std::string as_windows_compares(std::string_view path) {
 /// On other systems tbx simulates the host, and the user has another shell.
 bool is_on_windows(const Examination& examination) { return !examination.local.windows_folder.empty(); }
 
-bool is_plain_word(std::string_view text) {
-  return !text.empty() && text.front() != '-' && std::ranges::all_of(text, [](unsigned char letter) {
-    return std::isalnum(letter) != 0 ||
-           std::string_view("._-:/\\").find(static_cast<char>(letter)) != std::string::npos;
-  });
-}
-
 }  // namespace
-
-std::string shell_quoted(std::string_view text) {
-  std::string quoted = "'";
-  while (!text.empty()) {
-    const auto quote =
-        std::ranges::find_if(shell_quotes, [&](std::string_view each) { return text.starts_with(each); });
-    const std::size_t size = quote == shell_quotes.end() ? 1 : quote->size();
-    quoted += text.substr(0, size);
-    if (quote != shell_quotes.end()) quoted += *quote;
-    text.remove_prefix(size);
-  }
-  return quoted + "'";
-}
-
-std::string vm_argument(const Machine& machine) {
-  const std::string& name = machine.vm_name.empty() ? machine.name : machine.vm_name;
-  return is_plain_word(name) ? name : shell_quoted(name);
-}
 
 std::string edit_command(const Examination& examination) {
   const std::string& file = examination.local.spec_file;
   const std::string_view editor = is_on_windows(examination) ? "notepad" : "${EDITOR:-vi}";
-  return fmt::format("{} {}", editor, is_plain_word(file) ? file : shell_quoted(file));
+  return fmt::format("{} {}", editor, shell_argument(file));
 }
 
 std::string elevate_command(const Examination& examination) {

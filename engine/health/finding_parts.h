@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "engine/facts/observed_host.h"
+#include "engine/facts/shell_words.h"
 #include "engine/health/findings.h"
 
 namespace tbx {
@@ -24,12 +25,6 @@ std::span<const Check> network_checks();
 std::span<const Check> proxy_checks();
 std::span<const Check> local_checks();
 std::span<const Check> tool_checks();
-
-/// A text for PowerShell, whatever it holds: 'it''s'. For PowerShell the typographic quotation marks are quotes, too.
-std::string shell_quoted(std::string_view text);
-
-/// What Hyper-V's commands take for the VM's name, in quotes only where it needs them.
-std::string vm_argument(const Machine& machine);
 
 /// The command that opens the cluster file in an editor. Pre: there is a cluster file.
 std::string edit_command(const Examination& examination);

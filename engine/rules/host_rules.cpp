@@ -9,7 +9,7 @@
 #include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
 #include "engine/facts/ownership.h"
-#include "engine/health/finding_parts.h"
+#include "engine/facts/shell_words.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 
 #include "engine/configs/config_changes.h"
 #include "engine/facts/ownership.h"
-#include "engine/health/finding_parts.h"
+#include "engine/facts/shell_words.h"
 #include "engine/rules/host_rules.h"
 #include "engine/stages/planning.h"
 #include "specs/addons/pod_ranges.h"
