@@ -34,6 +34,12 @@ struct Action {
 /// "drain-node/talos-hypv-cp-01", and from the second turn on "drain-node/talos-hypv-cp-01#2". Unique in a plan.
 std::string id_of(const Action& action);
 
+/// The op's verb, except that an action which applies or writes something new counts as "create".
+Verb verb_of(const Action& action);
+
+/// What describe(op) says, without the target, for a line below a heading that names it: "create disk (20Gi)".
+std::string title_without_target(const Op& op);
+
 struct Dependency {
   ActionId before;
   ActionId after;

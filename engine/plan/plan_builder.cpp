@@ -74,11 +74,6 @@ void sort_by_waiting_action(std::vector<Dependency>& edges) {
 
 }  // namespace
 
-std::string id_of(const Action& action) {
-  std::string id = id_of(action.op);
-  return action.turn == 1 ? id : id + "#" + std::to_string(action.turn);
-}
-
 PlanBuilder::PlanBuilder(const ClusterSpec& wanted, const Observed& found, Purpose purpose, PlanTrace* trace)
     : wanted_(wanted), found_(found), trace_(trace), ours_(wanted, found, Ownership::Lookups::often) {
   plan_.cluster = wanted.name;

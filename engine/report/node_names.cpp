@@ -1,6 +1,5 @@
 // Names that end in a number: their order, their ranges, and leaving them out where a heading has said them.
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 
@@ -87,20 +86,6 @@ std::string same_steps_text(const StepGroup& group, std::string_view dots) {
   std::string text = node_ranges(group.as_well, dots) + ": the same steps";
   if (group.at_once == 1) text += ", one node after the other";
   if (group.at_once > 1) text += fmt::format(", at most {} nodes at once", group.at_once);
-  return text;
-}
-
-std::string title_without_target(const Op& op) {
-  std::string text = describe(op);
-  const std::string& target = target_of(op);
-  const std::size_t at = target.empty() ? std::string::npos : text.find(" " + target);
-  if (at == std::string::npos) return text;
-  const std::size_t end = at + 1 + target.size();
-  if (end < text.size() && text[end] != ' ') return text;
-  text.erase(at, end - at);
-  for (const std::string_view word : std::array<std::string_view, 5>{" of", " to", " for", " on", " from"}) {
-    if (std::string_view(text).substr(0, at).ends_with(word)) return text.erase(at - word.size(), word.size());
-  }
   return text;
 }
 

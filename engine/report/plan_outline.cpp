@@ -135,13 +135,6 @@ std::string_view title_of(Phase phase) {
   return "";
 }
 
-Verb verb_of(const Action& action) {
-  const Verb verb = traits_of(action.op).verb;
-  const bool is_new = !action.changes.empty() && std::all_of(action.changes.begin(), action.changes.end(),
-                                                             [](const Change& each) { return is_absent(each.from); });
-  return verb == Verb::change && is_new ? Verb::create : verb;
-}
-
 bool only_comes_or_goes(const Action& action) {
   return action.changes.size() == 1 && (is_absent(action.changes.front().from) || is_absent(action.changes.front().to));
 }

@@ -13,9 +13,7 @@ namespace tbx {
 /// "Image and secrets"
 std::string_view title_of(Phase phase);
 
-/// An action that applies or writes something new counts as "create".
-Verb verb_of(const Action& action);
-/// True if its only change repeats the title: "machine absent -> present" below "create machine".
+/// True if the action's only change repeats the title: "machine absent -> present" below "create machine".
 bool only_comes_or_goes(const Action& action);
 /// "+", "~", "-", "…"
 std::string_view symbol_of(Verb verb, const TextStyle& style);
@@ -47,9 +45,6 @@ constexpr std::string_view as_before_text = "the same steps on the same nodes, i
 
 /// Steps are the same when op, impact, reason and changes are, apart from the node's own name, addresses and IDs.
 std::vector<PlanSection> outline_of(const Plan& plan, Folding folding);
-
-/// What describe(op) says, without the target, for a line below a heading that names it: "create disk (20Gi)".
-std::string title_without_target(const Op& op);
 
 /// "talos-hypv-worker-02 … -05, -09 (5 nodes)". Pre: in natural order. Shows at most `most_runs` runs.
 std::string node_ranges(const std::vector<std::string>& names, std::string_view dots, std::size_t most_runs = 8);

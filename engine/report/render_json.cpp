@@ -8,7 +8,6 @@
 
 #include "engine/base/json_writer.h"
 #include "engine/plan/schedule.h"
-#include "engine/report/plan_outline.h"
 
 namespace tbx {
 namespace {
