@@ -206,7 +206,12 @@ std::optional<ConvergeResult> change(const Session& session, ChangeRequest reque
     Progress progress(streams, session.outside->rate());
     RouteClock clock(session.outside->runner());
     RememberedTimes times;
-    RunJournal own(session, request.commit, session.is_rehearsal() ? HostTimes() : read_host_times());
+    RunJournal own({.folder = session.folder,
+                    .cluster = session.spec.name,
+                    .command = session.command,
+                    .command_line = session.command_line,
+                    .commit = request.commit},
+                   session.is_rehearsal() ? HostTimes() : read_host_times());
     std::vector<Events*> all{&progress, &clock, &times, &iso_instead, &own};
     if (!request.events_file.empty()) all.insert(all.begin(), &*journal);
     TeeEvents events(std::move(all));

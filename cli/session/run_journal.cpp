@@ -44,19 +44,19 @@ std::string result_text(const ConvergeResult& result) {
 }
 
 void RunJournal::on(const Event& event, const Plan& plan, double at_seconds) {
-  const bool is_kept = plan.purpose != Purpose::destroy && session_.command != "fetch";
+  const bool is_kept = plan.purpose != Purpose::destroy && origin_.command != "fetch";
   if (!is_kept || !status_) return;
   if (!journal_) {
-    if (const std::vector<PastRun> before = past_runs(session_.folder); !before.empty()) {
+    if (const std::vector<PastRun> before = past_runs(origin_.folder); !before.empty()) {
       // The journal of a run that was cut off goes now, so its place is in the history.
-      status_ = write_private_file(credential_paths(session_.folder).history, past_runs_to_json(before));
+      status_ = write_private_file(credential_paths(origin_.folder).history, past_runs_to_json(before));
     }
-    if (status_) status_ = write_private_file(credential_paths(session_.folder).journal, "");
+    if (status_) status_ = write_private_file(credential_paths(origin_.folder).journal, "");
     if (!status_) return;
-    Result<Journal> opened = Journal::open(credential_paths(session_.folder).journal,
-                                           {.cluster = session_.spec.name,
+    Result<Journal> opened = Journal::open(credential_paths(origin_.folder).journal,
+                                           {.cluster = origin_.cluster,
                                             .started_at = time_text(seconds_now()),
-                                            .command = session_.command_line,
+                                            .command = origin_.command_line,
                                             .process = process_number(),
                                             .counted_in = where_processes_are_counted()},
                                            times_);
@@ -71,17 +71,17 @@ void RunJournal::on(const Event& event, const Plan& plan, double at_seconds) {
 
 Status RunJournal::finish(const ConvergeResult& result) {
   if (!journal_) return status_;
-  std::vector<PastRun> runs = past_runs(session_.folder);
+  std::vector<PastRun> runs = past_runs(origin_.folder);
   const std::string text = result_text(result);
   journal_->finish(result.exit_code, text);
   if (!journal_->status()) return journal_->status();
   add_run(runs, {.time_seconds = seconds_now(),
-                 .command = "tbx " + session_.command,
-                 .commit = commit_,
+                 .command = "tbx " + origin_.command,
+                 .commit = origin_.commit,
                  .result = text,
                  .is_good = result.exit_code == ExitCode::done,
                  .seconds = std::round(result.seconds)});
-  return write_private_file(credential_paths(session_.folder).history, past_runs_to_json(runs));
+  return write_private_file(credential_paths(origin_.folder).history, past_runs_to_json(runs));
 }
 
 std::optional<LastRun> last_run(const fs::path& folder) {

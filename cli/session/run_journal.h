@@ -7,28 +7,34 @@
 #include <string>
 #include <vector>
 
-#include "cli/session/session.h"
+#include "engine/run/converge.h"
 #include "engine/run/journal.h"
 #include "engine/run/past_runs.h"
 #include "engine/run/run_record.h"
 
 namespace tbx {
 
+/// Which command runs, and on which cluster.
+struct RunOrigin {
+  std::filesystem::path folder;  ///< the folder of the cluster's files
+  std::string cluster;
+  std::string command;       ///< "apply"
+  std::string command_line;  ///< "tbx apply cluster.yaml --sim world.json"
+  std::string commit;        ///< the commit that the cluster file came from; may be empty
+};
+
 /// Begins with the first round, so a run that finds nothing to do leaves none. Nor does `tbx fetch`, which changes no
 /// cluster, and the deletion of the cluster, which takes the folder away.
 class RunJournal : public Events {
  public:
-  /// `commit`: that the file came from; may be empty. `session` outlives it.
-  RunJournal(const Session& session, std::string commit, HostTimes times)
-      : session_(session), commit_(std::move(commit)), times_(std::move(times)) {}
+  RunJournal(RunOrigin origin, HostTimes times) : origin_(std::move(origin)), times_(std::move(times)) {}
 
   void on(const Event& event, const Plan& plan, double at_seconds) override;
   /// Pre: the cluster is still locked. The error says what could not be written: the work itself does not need it.
   Status finish(const ConvergeResult& result);
 
  private:
-  const Session& session_;
-  std::string commit_;
+  RunOrigin origin_;
   HostTimes times_;
   std::optional<Journal> journal_;  ///< empty: nothing has begun
   Status status_;
