@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "providers/process/process_number.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <vector>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

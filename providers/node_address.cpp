@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/facts/own_switch.h"
-#include "providers/json_place.h"
 #include "providers/process/tcp_probe.h"
+#include "specs/base/json_place.h"
 #include "specs/ip.h"
 
 namespace tbx {

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "specs/base/sha256.h"
 #include "specs/quantity.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

@@ -7,7 +7,7 @@
 #include <charconv>
 
 #include "cli/arguments/parse_words.h"
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 #include "specs/did_you_mean.h"
 #include "specs/load/load.h"
 #include "specs/text/problem.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/arguments/command_table.h"
-#include "engine/base/two_columns.h"
+#include "specs/base/two_columns.h"
 
 namespace tbx {
 

@@ -6,7 +6,7 @@
 
 #include "cli/arguments/arguments_of.h"
 #include "cli/arguments/command_parts.h"
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 #include "specs/text/problem.h"
 
 namespace tbx {

@@ -13,9 +13,9 @@
 #include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
 #include "cli/terminal/progress.h"
-#include "engine/base/some_of.h"
 #include "engine/rules/removal_rules.h"
 #include "engine/run/look.h"
+#include "specs/base/some_of.h"
 #include "specs/did_you_mean.h"
 
 namespace tbx {

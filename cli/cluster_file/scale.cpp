@@ -6,7 +6,7 @@
 #include "cli/cluster_file/edit_spec.h"
 #include "cli/commands/commands.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 #include "specs/names.h"
 
 namespace tbx {

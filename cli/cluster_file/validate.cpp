@@ -11,7 +11,7 @@
 #include "cli/session/load_spec.h"
 #include "cli/terminal/file_patterns.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 
 namespace tbx {

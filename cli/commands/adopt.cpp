@@ -17,11 +17,11 @@
 #include "cli/terminal/progress.h"
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/take_over.h"
-#include "engine/base/text_layout.h"
 #include "engine/plan/impact_limit.h"
 #include "engine/run/look.h"
 #include "providers/credentials/credentials.h"
 #include "providers/local/private_file.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 #include "specs/versions/versions.h"
 

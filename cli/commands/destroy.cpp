@@ -10,11 +10,11 @@
 #include "cli/session/change.h"
 #include "cli/session/folder_as_seen.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
 #include "engine/facts/ownership.h"
 #include "engine/rules/host_rules.h"
 #include "providers/credentials/credentials.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 #include "specs/quantity.h"
 

@@ -14,10 +14,10 @@
 #include "cli/terminal/clock.h"
 #include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/described.h"
 #include "engine/health/render_findings.h"
 #include "engine/plan/plan.h"
 #include "providers/local/call_log.h"
+#include "specs/base/described.h"
 #include "specs/load/load.h"
 
 namespace tbx {

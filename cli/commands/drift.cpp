@@ -15,10 +15,10 @@
 #include "cli/session/session.h"
 #include "cli/terminal/messages.h"
 #include "cli/watch/last_watched.h"
-#include "engine/base/assertion.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/report/status.h"
 #include "engine/watch/since.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 namespace {

@@ -13,10 +13,10 @@
 #include "cli/terminal/clock.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/described.h"
 #include "providers/local/local_tools.h"
 #include "providers/messages/deliver.h"
 #include "providers/powershell/local_powershell.h"
+#include "specs/base/described.h"
 #include "specs/did_you_mean.h"
 #include "specs/text/problem.h"
 

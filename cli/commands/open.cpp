@@ -13,7 +13,6 @@
 #include "cli/terminal/messages.h"
 #include "cli/terminal/progress.h"
 #include "cli/tools/needed_tools.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
 #include "engine/report/status.h"
 #include "engine/run/look.h"
@@ -25,6 +24,7 @@
 #include "providers/local/local_tools.h"
 #include "specs/addons/dashboard_login.h"
 #include "specs/addons/ingress_way.h"
+#include "specs/base/text_layout.h"
 #include "specs/did_you_mean.h"
 #include "specs/text/problem.h"
 

@@ -20,12 +20,12 @@
 #include "cli/terminal/messages.h"
 #include "cli/terminal/renewed_text.h"
 #include "cli/watch/last_watched.h"
-#include "engine/base/text_layout.h"
-#include "engine/base/time_text.h"
 #include "engine/facts/open_versions.h"
 #include "engine/overview/overview_json.h"
 #include "engine/run/look.h"
 #include "providers/credentials/credentials.h"
+#include "specs/base/text_layout.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -17,8 +17,8 @@
 #include "cli/watch/watch_clock.h"
 #include "cli/watch/watch_pages.h"
 #include "cli/watch/watcher.h"
-#include "engine/base/text_layout.h"
 #include "providers/access/text_server.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

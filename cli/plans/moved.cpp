@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "engine/base/described_json.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/saved/lasting_facts.h"
 #include "engine/saved/spec_differences.h"
+#include "specs/base/described_json.h"
 
 namespace tbx {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_json.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -8,10 +8,10 @@
 #include "cli/session/change.h"
 #include "cli/session/folder_as_seen.h"
 #include "cli/session/session.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
 #include "providers/credentials/credentials.h"
 #include "specs/addons/ingress_way.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -8,11 +8,11 @@
 #include <fstream>
 #include <iterator>
 
-#include "engine/base/json_writer.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/facts/observed_json.h"
 #include "providers/local/pseudonyms.h"
 #include "specs/addons/catalogue.h"
+#include "specs/base/json_writer.h"
 #include "specs/load/load.h"
 #include "specs/versions/version.h"
 

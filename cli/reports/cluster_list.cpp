@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/base/json_writer.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
+#include "specs/base/json_writer.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

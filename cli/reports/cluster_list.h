@@ -4,8 +4,8 @@
 #include <map>
 #include <string>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/observed_host.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

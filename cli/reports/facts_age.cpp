@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "cli/terminal/clock.h"
-#include "engine/base/text_layout.h"
-#include "engine/base/time_text.h"
+#include "specs/base/text_layout.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/found_cluster.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

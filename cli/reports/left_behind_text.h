@@ -4,7 +4,7 @@
 #include <string>
 
 #include "engine/adopt/left_behind.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

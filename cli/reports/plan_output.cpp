@@ -8,12 +8,12 @@
 #include "cli/reports/cluster_page.h"
 #include "cli/reports/facts_age.h"
 #include "cli/reports/plan_comment.h"
-#include "engine/base/assertion.h"
 #include "engine/plan/graph.h"
 #include "engine/plan/schedule.h"
 #include "engine/report/render_dot.h"
 #include "engine/report/render_json.h"
 #include "engine/report/render_text.h"
+#include "specs/base/assertion.h"
 #include "specs/spec_json.h"
 
 namespace tbx {

@@ -6,9 +6,9 @@
 #include <map>
 #include <optional>
 
-#include "engine/base/json_writer.h"
 #include "providers/local/own_tools.h"
 #include "providers/local/tool_version.h"
+#include "specs/base/json_writer.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "cli/tools/needed_tools.h"
-#include "engine/base/described.h"
-#include "engine/base/text_layout.h"
 #include "providers/local/local_tools.h"
+#include "specs/base/described.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "cli/arguments/arguments.h"
-#include "engine/base/text_layout.h"
 #include "engine/plan/plan.h"
 #include "engine/run/exit_code.h"
 #include "providers/sim/check/rehearsal.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

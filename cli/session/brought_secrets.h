@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/terminal/terminal.h"
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -13,11 +13,11 @@
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/messages.h"
 #include "cli/terminal/progress.h"
-#include "engine/base/assertion.h"
-#include "engine/base/time_text.h"
 #include "engine/run/journal.h"
 #include "engine/run/look.h"
 #include "providers/access/users_kubeconfig.h"
+#include "specs/base/assertion.h"
+#include "specs/base/time_text.h"
 #include "specs/load/load.h"
 #include "specs/secrets/unknown_secret.h"
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "cli/arguments/arguments.h"
-#include "engine/base/error.h"
 #include "engine/health/health.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -6,7 +6,7 @@
 
 #include "cli/arguments/sim_arguments.h"
 #include "engine/adopt/found_cluster.h"
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,9 +5,9 @@
 
 #include "cli/terminal/clock.h"
 #include "cli/terminal/messages.h"
-#include "engine/base/time_text.h"
 #include "engine/ops/op.h"
 #include "providers/local/local_tools.h"
+#include "specs/base/time_text.h"
 #include "specs/secrets/unknown_secret.h"
 
 namespace tbx {

@@ -7,11 +7,11 @@
 #include <cmath>
 
 #include "cli/terminal/clock.h"
-#include "engine/base/time_text.h"
 #include "engine/facts/machine_paths.h"
 #include "providers/credentials/credentials.h"
 #include "providers/local/private_file.h"
 #include "providers/process/process_number.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "cli/arguments/arguments.h"
-#include "engine/base/error.h"
 #include "engine/run/provider.h"
 #include "engine/run/runner.h"
 #include "providers/images/bundle.h"
 #include "providers/images/image_store.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

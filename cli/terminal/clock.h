@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Since 1970. For texts: engine/base/time_text.h.
+/// Since 1970. For texts: specs/base/time_text.h.
 inline std::int64_t seconds_now() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return std::chrono::duration_cast<std::chrono::seconds>(now).count();

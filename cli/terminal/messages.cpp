@@ -7,7 +7,7 @@
 #include <istream>
 #include <ostream>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 #include "specs/text/fitted_problems.h"
 
 namespace tbx {

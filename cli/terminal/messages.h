@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "cli/terminal/terminal.h"
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 #include "specs/text/problem.h"
 
 namespace tbx {

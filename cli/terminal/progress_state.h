@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/text_layout.h"
 #include "engine/run/events.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

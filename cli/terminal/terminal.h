@@ -4,7 +4,7 @@
 #include <chrono>
 #include <iosfwd>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -14,11 +14,11 @@
 #include "cli/watch/git_branch.h"
 #include "cli/watch/scheduled_task.h"
 #include "cli/watch/user_unit.h"
-#include "engine/base/described.h"
 #include "providers/local/local_tools.h"
 #include "providers/messages/receiver.h"
 #include "providers/powershell/local_powershell.h"
 #include "providers/process/own_program.h"
+#include "specs/base/described.h"
 #include "specs/text/problem.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "cli/watch/commit_file.h"
-#include "engine/base/text_layout.h"
-#include "engine/base/time_text.h"
+#include "specs/base/text_layout.h"
+#include "specs/base/time_text.h"
 #include "specs/text/problem.h"
 
 namespace tbx {

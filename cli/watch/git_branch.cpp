@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/local/tools.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

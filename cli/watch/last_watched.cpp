@@ -1,9 +1,9 @@
 #include "cli/watch/last_watched.h"
 
 #include "cli/watch/watch_clock.h"
-#include "engine/base/time_text.h"
 #include "providers/credentials/credentials.h"
 #include "providers/local/private_file.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 

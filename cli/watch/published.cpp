@@ -5,13 +5,13 @@
 #include <algorithm>
 
 #include "cli/plans/snapshot_file.h"
-#include "engine/base/described.h"
-#include "engine/base/markdown_text.h"
-#include "engine/base/text_layout.h"
-#include "engine/base/time_text.h"
 #include "engine/facts/digest.h"
 #include "engine/facts/open_versions.h"
 #include "engine/facts/shareable.h"
+#include "specs/base/described.h"
+#include "specs/base/markdown_text.h"
+#include "specs/base/text_layout.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

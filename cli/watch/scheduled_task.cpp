@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/xml_text.h"
 #include "providers/process/windows_words.h"
+#include "specs/base/xml_text.h"
 #include "specs/embedded.h"
 
 namespace tbx {

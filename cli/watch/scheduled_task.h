@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/powershell/powershell.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

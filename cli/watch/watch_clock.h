@@ -4,8 +4,8 @@
 #include <chrono>
 
 #include "cli/arguments/sim_arguments.h"
-#include "engine/base/error.h"
 #include "engine/watch/changes.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "cli/arguments/sim_arguments.h"
-#include "engine/base/error.h"
 #include "providers/sim/world/shared_file.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -10,11 +10,11 @@
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/lost_machines.h"
 #include "engine/adopt/take_over.h"
-#include "engine/base/json_text.h"
 #include "engine/configs/generated_config.h"
 #include "engine/configs/machine_config.h"
 #include "engine/facts/ownership.h"
 #include "engine/ops/op.h"
+#include "specs/base/json_text.h"
 #include "specs/load/load.h"
 #include "specs/secrets/mask.h"
 

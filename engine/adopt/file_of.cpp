@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/adopt/adoption.h"
-#include "engine/base/json_text.h"
 #include "engine/configs/machine_config.h"
+#include "specs/base/json_text.h"
 #include "specs/names.h"
 #include "specs/quantity.h"
 

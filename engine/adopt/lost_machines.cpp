@@ -6,7 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "engine/adopt/adoption.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

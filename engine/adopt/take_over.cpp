@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "engine/adopt/adoption.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
 #include "engine/plan/plan_builder.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

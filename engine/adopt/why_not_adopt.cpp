@@ -8,8 +8,8 @@
 
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/lost_machines.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/shell_words.h"
+#include "specs/base/text_layout.h"
 #include "specs/names.h"
 #include "specs/versions/versions.h"
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "engine/base/json_text.h"
 #include "engine/configs/generated_config.h"
 #include "engine/configs/machine_config.h"
+#include "specs/base/json_text.h"
 #include "specs/secrets/unknown_secret.h"
 #include "specs/talos/talos_fields.h"
 #include "specs/versions/versions.h"

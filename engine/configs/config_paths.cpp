@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 #include "specs/talos/talos_fields.h"
 
 namespace tbx {

@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/json_text.h"
 #include "engine/configs/config_patches.h"
 #include "engine/configs/config_paths.h"
 #include "engine/configs/generated_config.h"
 #include "engine/facts/pod_network.h"
 #include "specs/addons/catalogue.h"
+#include "specs/base/json_text.h"
 #include "specs/versions/versions.h"
 
 namespace tbx {

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 
 namespace tbx {
 

@@ -6,12 +6,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_writer.h"
-#include "engine/base/time_text.h"
 #include "engine/drift/drift_groups.h"
 #include "engine/report/plan_outline.h"
 #include "engine/report/render_json.h"
 #include "engine/report/render_totals.h"
+#include "specs/base/json_writer.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/markdown_page.h"
-#include "engine/base/text_layout.h"
 #include "engine/plan/plan.h"
+#include "specs/base/markdown_page.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

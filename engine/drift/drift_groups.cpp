@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/time_text.h"
 #include "engine/report/plan_outline.h"
 #include "engine/report/shown_change.h"
 #include "engine/report/step_signature.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
-#include "engine/base/xml_text.h"
 #include "engine/drift/drift_groups.h"
 #include "engine/report/render_text.h"
 #include "engine/report/render_totals.h"
+#include "specs/base/described.h"
+#include "specs/base/xml_text.h"
 
 namespace tbx {
 namespace {

@@ -1,10 +1,10 @@
 // Drift as Markdown; declared in drift.h.
 #include <fmt/format.h>
 
-#include "engine/base/markdown_text.h"
 #include "engine/drift/drift_groups.h"
 #include "engine/report/plan_outline.h"
 #include "engine/report/render_markdown.h"
+#include "specs/base/markdown_text.h"
 
 namespace tbx {
 namespace {

@@ -7,9 +7,9 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-#include "engine/base/text_layout.h"
 #include "engine/plan/plan.h"
 #include "engine/plan/plan_trace.h"
+#include "specs/base/text_layout.h"
 #include "specs/cluster_spec.h"
 #include "specs/load/spec_value.h"
 

@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/described.h"
-#include "engine/base/some_of.h"
 #include "engine/explain/explain_parts.h"
 #include "engine/facts/ownership.h"
 #include "engine/rules/etcd_quorum.h"
 #include "engine/run/look.h"
+#include "specs/base/described.h"
+#include "specs/base/some_of.h"
 #include "specs/quantity.h"
 
 namespace tbx {

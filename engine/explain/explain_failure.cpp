@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/some_of.h"
 #include "engine/explain/explain_parts.h"
 #include "engine/run/execute.h"
 #include "engine/run/job_deadline.h"
 #include "engine/run/look.h"
+#include "specs/base/some_of.h"
 
 namespace tbx {
 namespace {

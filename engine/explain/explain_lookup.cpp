@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/some_of.h"
 #include "engine/explain/explain.h"
+#include "specs/base/some_of.h"
 #include "specs/did_you_mean.h"
 #include "specs/text/problem.h"
 

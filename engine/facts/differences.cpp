@@ -2,10 +2,10 @@
 #include <map>
 #include <utility>
 
-#include "engine/base/described.h"
-#include "engine/base/json_writer.h"
 #include "engine/facts/digest.h"
 #include "engine/facts/observed_facts.h"
+#include "specs/base/described.h"
+#include "specs/base/json_writer.h"
 
 namespace tbx {
 namespace {

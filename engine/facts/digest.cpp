@@ -5,8 +5,8 @@
 
 #include <sodium.h>
 
-#include "engine/base/described.h"
 #include "engine/facts/observed_facts.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 namespace {

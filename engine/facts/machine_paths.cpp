@@ -4,9 +4,9 @@
 
 #include <cctype>
 
-#include "engine/base/described.h"
 #include "engine/facts/observed_facts.h"
-#include "specs/sha256.h"
+#include "specs/base/described.h"
+#include "specs/base/sha256.h"
 
 namespace tbx {
 namespace {

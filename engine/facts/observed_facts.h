@@ -5,8 +5,8 @@
 #include <string_view>
 #include <type_traits>
 
-#include "engine/base/described.h"
 #include "engine/facts/observed.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 

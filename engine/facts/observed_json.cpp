@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
-#include "engine/base/json_text.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
+#include "specs/base/json_text.h"
 
 namespace tbx {
 namespace {

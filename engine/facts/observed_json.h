@@ -4,15 +4,15 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 
 struct Snapshot {
   std::string cluster;
   Observed observed;
-  std::string taken_at = {};     ///< see engine/base/time_text.h; empty: an earlier tbx took it, which did not say when
+  std::string taken_at = {};     ///< see specs/base/time_text.h; empty: an earlier tbx took it, which did not say when
   std::string tbx_version = {};  ///< that took it; empty likewise
   bool operator==(const Snapshot&) const = default;
 };

@@ -4,7 +4,7 @@
 #include <charconv>
 #include <tuple>
 
-#include "engine/base/find_sorted.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx {
 

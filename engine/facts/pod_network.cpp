@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "engine/base/json_text.h"
 #include "engine/facts/ownership.h"
 #include "specs/addons/catalogue.h"
+#include "specs/base/json_text.h"
 
 namespace tbx {
 

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/json_text.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/json_text.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

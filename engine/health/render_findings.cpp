@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_writer.h"
+#include "specs/base/json_writer.h"
 
 namespace tbx {
 namespace {

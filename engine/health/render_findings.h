@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/text_layout.h"
 #include "engine/health/findings.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/boxed.h"
 #include "engine/facts/observed_host.h"
 #include "engine/ops/op_traits.h"
+#include "specs/base/boxed.h"
 
 namespace tbx {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/boxed.h"
 #include "engine/facts/observed_host.h"
+#include "specs/base/boxed.h"
 
 namespace tbx {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <iterator>
 
-#include "engine/base/described.h"
-#include "engine/base/text_layout.h"
+#include "specs/base/described.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

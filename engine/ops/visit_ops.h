@@ -1,8 +1,8 @@
 // Gives an op to the function for its kind, among those of one system.
 #pragma once
 
-#include "engine/base/assertion.h"
 #include "engine/ops/op.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 

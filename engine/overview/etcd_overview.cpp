@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/rules/bootstrap_rules.h"
 #include "engine/rules/etcd_quorum.h"
 #include "engine/rules/lost_quorum.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
 #include "engine/overview/etcd_overview.h"
 #include "engine/overview/sentence.h"
 #include "engine/overview/things.h"
 #include "engine/rules/bootstrap_rules.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -1,6 +1,6 @@
 #include "engine/overview/overview_json.h"
 
-#include "engine/base/json_writer.h"
+#include "specs/base/json_writer.h"
 
 namespace tbx {
 

@@ -7,10 +7,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/some_of.h"
-#include "engine/base/text_layout.h"
 #include "engine/rules/bootstrap_rules.h"
 #include "engine/run/look.h"
+#include "specs/base/some_of.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -8,9 +8,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/described.h"
-#include "engine/base/text_layout.h"
 #include "specs/addons/ingress_way.h"
+#include "specs/base/described.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/page/differences.h"
 #include "engine/page/html.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/page/html.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

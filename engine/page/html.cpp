@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <sodium.h>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/page/cluster_picture.h"
 #include "engine/page/differences.h"
 #include "engine/page/history.h"
@@ -17,6 +16,7 @@
 #include "engine/report/render_totals.h"
 #include "engine/report/user_notices.h"
 #include "engine/run/look.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

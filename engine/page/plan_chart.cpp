@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/page/cluster_picture.h"
 #include "engine/page/html.h"
 #include "engine/page/lanes.h"
@@ -17,6 +16,7 @@
 #include "engine/report/plan_outline.h"
 #include "engine/report/render_text.h"
 #include "engine/report/shown_change.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

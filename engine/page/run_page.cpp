@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/page/html.h"
 #include "engine/page/page_frame.h"
 #include "engine/page/run_chart.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

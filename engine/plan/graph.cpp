@@ -5,7 +5,7 @@
 #include <numeric>
 #include <queue>
 
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "engine/base/assertion.h"
 #include "engine/plan/graph.h"
 #include "engine/rules/rule_names.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 namespace {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/text_layout.h"
 #include "engine/plan/plan.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
-#include "engine/base/text_layout.h"
 #include "engine/plan/graph.h"
 #include "engine/report/plan_outline.h"
 #include "engine/report/render_text.h"
+#include "specs/base/described.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -6,8 +6,8 @@
 #include <map>
 #include <string_view>
 
-#include "engine/base/json_writer.h"
 #include "engine/plan/schedule.h"
+#include "specs/base/json_writer.h"
 
 namespace tbx {
 namespace {

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
-#include "engine/base/markdown_text.h"
 #include "engine/report/plan_outline.h"
 #include "engine/report/render_text.h"
 #include "engine/report/render_totals.h"
+#include "specs/base/described.h"
+#include "specs/base/markdown_text.h"
 
 namespace tbx {
 namespace {

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/markdown_page.h"
 #include "engine/plan/plan.h"
 #include "engine/report/shown_change.h"
+#include "specs/base/markdown_page.h"
 
 namespace tbx {
 

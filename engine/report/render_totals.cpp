@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
 #include "engine/report/user_notices.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 namespace {

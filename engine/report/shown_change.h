@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/value.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

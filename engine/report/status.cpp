@@ -7,12 +7,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/described.h"
 #include "engine/facts/ownership.h"
 #include "engine/overview/overview.h"
 #include "engine/report/status_machines.h"
 #include "engine/rules/bootstrap_rules.h"
 #include "specs/addons/ingress_way.h"
+#include "specs/base/described.h"
 #include "specs/ip.h"
 #include "specs/quantity.h"
 

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
 #include "engine/plan/plan.h"
+#include "specs/base/text_layout.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
 #include "engine/facts/ownership.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 namespace {

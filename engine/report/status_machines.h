@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/observed.h"
+#include "specs/base/text_layout.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/some_of.h"
 #include "engine/plan/schedule.h"
 #include "engine/report/plan_outline.h"
+#include "specs/base/some_of.h"
 #include "specs/quantity.h"
 
 namespace tbx {

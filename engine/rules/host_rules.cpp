@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
 #include "engine/facts/ownership.h"
 #include "engine/facts/shell_words.h"
+#include "specs/base/text_layout.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/rules/etcd_quorum.h"
 #include "engine/rules/membership_rules.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "engine/facts/own_switch.h"
+#include "specs/base/sha256.h"
 #include "specs/ip.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/find_sorted.h"
 #include "engine/facts/pod_network.h"
 #include "engine/ops/visit_ops.h"
 #include "engine/rules/host_rules.h"
@@ -12,6 +11,7 @@
 #include "engine/rules/policy_parts.h"
 #include "engine/rules/version_rules.h"
 #include "specs/addons/catalogue.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx {
 

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_text.h"
-#include "engine/base/text_layout.h"
 #include "engine/facts/clusters_on_host.h"
 #include "engine/ops/visit_ops.h"
 #include "engine/rules/bootstrap_rules.h"
@@ -14,6 +12,8 @@
 #include "engine/rules/policy_parts.h"
 #include "engine/rules/removal_rules.h"
 #include "engine/rules/version_rules.h"
+#include "specs/base/json_text.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/facts/ownership.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

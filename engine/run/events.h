@@ -5,8 +5,8 @@
 #include <variant>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/plan/plan.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

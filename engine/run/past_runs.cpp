@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
-#include "engine/base/recent.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
+#include "specs/base/recent.h"
 
 namespace tbx {
 namespace {

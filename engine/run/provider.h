@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed.h"
 #include "engine/ops/op.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

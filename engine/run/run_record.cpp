@@ -6,9 +6,9 @@
 
 #include <boost/describe.hpp>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
-#include "engine/base/time_text.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

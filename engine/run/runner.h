@@ -4,10 +4,10 @@
 #include <string>
 #include <variant>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed.h"
 #include "engine/ops/op.h"
 #include "engine/plan/plan.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -4,8 +4,8 @@
 #include <limits>
 #include <utility>
 
-#include "engine/base/assertion.h"
 #include "engine/run/look.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 namespace {

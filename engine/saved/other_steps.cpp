@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 #include "specs/secrets/unknown_secret.h"
 
 namespace tbx {

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/report/render_json.h"
 #include "engine/saved/stored_spec.h"
-#include "specs/sha256.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
+#include "specs/base/sha256.h"
 #include "specs/spec_json.h"
 #include "specs/versions/version.h"
 

@@ -14,9 +14,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/digest.h"
 #include "engine/plan/plan.h"
+#include "specs/base/error.h"
 #include "specs/load/secret_references.h"
 
 namespace tbx {

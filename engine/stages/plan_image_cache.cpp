@@ -7,8 +7,8 @@
 #include "engine/configs/machine_config.h"
 #include "engine/facts/ownership.h"
 #include "engine/stages/plan_images.h"
+#include "specs/base/sha256.h"
 #include "specs/secrets/mask.h"
-#include "specs/sha256.h"
 #include "specs/versions/versions.h"
 
 namespace tbx {

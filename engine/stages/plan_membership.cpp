@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/rules/etcd_quorum.h"
 #include "engine/rules/lost_quorum.h"
 #include "engine/rules/membership_rules.h"
 #include "engine/stages/planning.h"
 #include "engine/stages/settled_members.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/find_sorted.h"
 #include "engine/stages/planning.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx {
 

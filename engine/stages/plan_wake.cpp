@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
-#include "engine/base/find_sorted.h"
 #include "engine/rules/etcd_quorum.h"
 #include "engine/stages/plan_ways_in.h"
 #include "engine/stages/planning.h"
+#include "specs/base/described.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx {
 

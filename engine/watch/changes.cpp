@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/base/time_text.h"
 #include "engine/drift/drift_groups.h"
 #include "engine/facts/open_versions.h"
 #include "engine/plan/impact_limit.h"
+#include "specs/base/time_text.h"
 #include "specs/spec_json.h"
 
 namespace tbx {

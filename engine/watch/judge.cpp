@@ -1,9 +1,9 @@
 #include "engine/watch/judge.h"
 
-#include "engine/base/time_text.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/facts/open_versions.h"
 #include "specs/addons/accepted_fields.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 #include "specs/versions/version.h"
 
 namespace tbx {

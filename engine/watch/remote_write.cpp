@@ -4,7 +4,7 @@
 #include <charconv>
 #include <map>
 
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 namespace {

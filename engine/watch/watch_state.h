@@ -9,9 +9,9 @@
 
 #include <boost/describe.hpp>
 
-#include "engine/base/error.h"
 #include "engine/watch/message.h"
 #include "engine/watch/watch_look.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "engine/base/text_layout.h"
 #include "engine/run/look.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

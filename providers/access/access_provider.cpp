@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/find_sorted.h"
 #include "engine/ops/visit_ops.h"
 #include "providers/credentials/credentials.h"
 #include "providers/process/poll.h"
 #include "specs/addons/ingress_way.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx {
 

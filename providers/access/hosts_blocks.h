@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_access.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_access.h"
 #include "providers/access/hosts_blocks.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 #include "specs/edit/kubeconfig_entries.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 #include <stop_token>
 #include <string>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "providers/local/base64.h"
+#include "specs/base/base64.h"
 
 namespace tbx {
 

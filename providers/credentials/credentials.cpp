@@ -10,11 +10,11 @@
 
 #include "providers/credentials/api_server.h"
 #include "providers/credentials/certificate.h"
-#include "providers/json_place.h"
 #include "providers/local/private_file.h"
 #include "providers/local/private_work_folder.h"
+#include "specs/base/json_place.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 #include "specs/text/document.h"
 
 namespace tbx {

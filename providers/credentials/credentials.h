@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_access.h"
+#include "specs/base/error.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {

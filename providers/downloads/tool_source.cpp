@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <stop_token>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

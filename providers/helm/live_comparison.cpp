@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_text.h"
 #include "engine/facts/observed_json.h"
+#include "specs/base/json_text.h"
 #include "specs/secrets/kept_secrets.h"
 
 namespace tbx {

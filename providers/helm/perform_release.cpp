@@ -15,10 +15,10 @@
 #include "providers/helm/release_work.h"
 #include "providers/helm/tool/chart_at_hand.h"
 #include "providers/helm/tool/chart_digest.h"
-#include "providers/json_as_yaml.h"
 #include "providers/local/private_work_folder.h"
 #include "providers/process/poll.h"
 #include "specs/addons/chart_reference.h"
+#include "specs/base/json_as_yaml.h"
 #include "specs/versions/versions.h"
 
 namespace tbx {

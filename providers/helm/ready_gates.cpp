@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

@@ -4,8 +4,8 @@
 #include <array>
 
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/json_place.h"
 #include "specs/addons/catalogue.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/json_text.h"
 #include "engine/facts/ownership.h"
 #include "providers/credentials/api_server.h"
 #include "providers/credentials/credentials.h"
@@ -16,6 +15,7 @@
 #include "providers/helm/release_gates.h"
 #include "providers/helm/tool/chart_digest.h"
 #include "providers/process/parallel.h"
+#include "specs/base/json_text.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {

@@ -4,8 +4,8 @@
 
 #include "engine/facts/ownership.h"
 #include "providers/hyperv/perform.h"
-#include "providers/json_place.h"
 #include "providers/process/poll.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

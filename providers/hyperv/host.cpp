@@ -7,8 +7,8 @@
 #include "providers/hyperv/host_look.h"
 #include "providers/hyperv/host_scripts.h"
 #include "providers/hyperv/hyperv_failure.h"
-#include "providers/json_place.h"
 #include "providers/local/call_log.h"
+#include "specs/base/json_place.h"
 #include "specs/load/load.h"
 
 #ifdef _WIN32

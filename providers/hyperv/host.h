@@ -9,10 +9,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_host.h"
 #include "providers/local/tools.h"
 #include "providers/powershell/powershell.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -11,9 +11,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
 #include "providers/hyperv/mark_text.h"
-#include "providers/json_place.h"
+#include "specs/base/described.h"
+#include "specs/base/json_place.h"
 #include "specs/ip.h"
 #include "specs/names.h"
 #include "specs/quantity.h"

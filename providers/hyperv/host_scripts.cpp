@@ -3,7 +3,7 @@
 #include <map>
 #include <mutex>
 
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 #include "specs/embedded.h"
 
 namespace tbx {

@@ -6,7 +6,7 @@
 #include "engine/facts/ownership.h"
 #include "providers/credentials/credentials.h"
 #include "providers/hyperv/mark_text.h"
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

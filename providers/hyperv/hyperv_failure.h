@@ -1,8 +1,8 @@
 // What a failed script means, by its own words and by Hyper-V's codes: texts of Windows are translated.
 #pragma once
 
-#include "engine/base/error.h"
 #include "providers/powershell/powershell.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

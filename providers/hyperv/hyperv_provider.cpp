@@ -5,7 +5,7 @@
 #include "engine/ops/visit_ops.h"
 #include "providers/credentials/credentials.h"
 #include "providers/hyperv/perform.h"
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/described.h"
-#include "providers/json_place.h"
+#include "specs/base/described.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

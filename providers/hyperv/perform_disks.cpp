@@ -6,9 +6,9 @@
 
 #include "providers/draft.h"
 #include "providers/hyperv/perform.h"
-#include "providers/json_place.h"
 #include "providers/process/poll.h"
 #include "providers/vhdx_places.h"
+#include "specs/base/json_place.h"
 #include "specs/load/load.h"
 #include "specs/quantity.h"
 

@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described_json.h"
 #include "engine/facts/ownership.h"
 #include "providers/hyperv/mark_text.h"
 #include "providers/hyperv/perform.h"
+#include "specs/base/described_json.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -3,11 +3,11 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/run/execute.h"
 #include "providers/hyperv/perform.h"
-#include "providers/json_place.h"
 #include "providers/process/poll.h"
+#include "specs/base/json_place.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 
 #include "providers/draft.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

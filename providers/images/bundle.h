@@ -7,7 +7,7 @@
 #include <stop_token>
 #include <string>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 
 namespace tbx {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/local/tools.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

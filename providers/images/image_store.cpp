@@ -8,8 +8,8 @@
 
 #include "providers/draft.h"
 #include "providers/images/file_sum.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

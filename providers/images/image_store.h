@@ -6,8 +6,8 @@
 #include <stop_token>
 #include <string>
 
-#include "engine/base/error.h"
 #include "providers/local/tools.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,9 +5,9 @@
 
 #include "providers/credentials/api_server.h"
 #include "providers/credentials/credentials.h"
-#include "providers/json_place.h"
 #include "providers/kubectl/kubectl.h"
-#include "providers/local/base64.h"
+#include "specs/base/base64.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

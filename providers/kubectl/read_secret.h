@@ -5,8 +5,8 @@
 #include <map>
 #include <string>
 
-#include "engine/base/error.h"
 #include "providers/local/tools.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/some_of.h"
-#include "providers/json_place.h"
 #include "providers/kubernetes/kubectl_json.h"
+#include "specs/base/json_place.h"
+#include "specs/base/some_of.h"
 
 namespace tbx {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

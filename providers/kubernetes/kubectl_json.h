@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

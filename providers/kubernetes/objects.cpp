@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "providers/json_place.h"
 #include "providers/kubernetes/kubectl_json.h"
 #include "providers/kubernetes/taints.h"
+#include "specs/base/json_place.h"
 #include "specs/names.h"
 
 namespace tbx {

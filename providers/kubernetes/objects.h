@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_kubernetes.h"
 #include "providers/kubectl/cluster_label.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

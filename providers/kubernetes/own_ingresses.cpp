@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "providers/json_place.h"
 #include "providers/kubernetes/kubectl_json.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "providers/json_place.h"
 #include "providers/kubernetes/kubectl_json.h"
 #include "providers/kubernetes/manifests.h"
 #include "providers/kubernetes/objects.h"
 #include "providers/kubernetes/perform.h"
 #include "providers/kubernetes/taints.h"
+#include "specs/base/json_place.h"
 #include "specs/names.h"
 
 namespace tbx {

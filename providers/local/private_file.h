@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/process/command_output.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

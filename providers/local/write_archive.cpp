@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <zlib.h>
 
-#include "engine/base/assertion.h"
 #include "providers/local/private_file.h"
+#include "specs/base/assertion.h"
 
 namespace tbx {
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
 #include "providers/local/private_file.h"
-#include "specs/sha256.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
+#include "specs/base/sha256.h"
 
 namespace tbx {
 

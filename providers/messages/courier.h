@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/watch/message.h"
 #include "providers/messages/deliver.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

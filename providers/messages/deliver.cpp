@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/text_layout.h"
 #include "providers/local/redact.h"
 #include "providers/messages/render_message.h"
+#include "specs/base/sha256.h"
+#include "specs/base/text_layout.h"
 #include "specs/embedded.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

@@ -4,11 +4,11 @@
 #include <stop_token>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/watch/message.h"
 #include "providers/local/tools.h"
 #include "providers/messages/receiver.h"
 #include "providers/powershell/powershell.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

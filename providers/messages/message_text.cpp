@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

@@ -8,10 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described_json.h"
-#include "engine/base/json_file.h"
-#include "providers/local/base64.h"
 #include "providers/local/private_file.h"
+#include "specs/base/base64.h"
+#include "specs/base/described_json.h"
+#include "specs/base/json_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -9,7 +9,7 @@
 
 #include <boost/describe.hpp>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -10,12 +10,12 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/assertion.h"
-#include "engine/base/described_json.h"
-#include "engine/base/time_text.h"
-#include "engine/base/xml_text.h"
-#include "providers/local/base64.h"
 #include "providers/messages/message_text.h"
+#include "specs/base/assertion.h"
+#include "specs/base/base64.h"
+#include "specs/base/described_json.h"
+#include "specs/base/time_text.h"
+#include "specs/base/xml_text.h"
 
 namespace tbx {
 

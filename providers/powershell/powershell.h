@@ -9,8 +9,8 @@
 #include <nlohmann/json.hpp>
 #include <tl/expected.hpp>
 
-#include "engine/base/error.h"
 #include "providers/local/tools.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

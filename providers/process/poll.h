@@ -9,8 +9,8 @@
 #include <stop_token>
 #include <string>
 
-#include "engine/base/error.h"
 #include "engine/run/provider.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
 #include "providers/sim/systems/learn_machines.h"
 #include "providers/sim/systems/observe.h"
 #include "providers/sim/verbs/world_verbs.h"
 #include "providers/sim/world/rules.h"
 #include "providers/sim/world/world_parts.h"
+#include "specs/base/described.h"
 
 namespace tbx::sim {
 

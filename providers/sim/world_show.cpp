@@ -4,11 +4,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/base/described.h"
 #include "providers/sim/systems/script_made.h"
 #include "providers/sim/verbs/world_verbs.h"
 #include "providers/sim/world/state.h"
 #include "providers/sim/world_lock.h"
+#include "specs/base/described.h"
 
 namespace tbx::sim {
 

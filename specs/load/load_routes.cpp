@@ -7,12 +7,12 @@
 
 #include "specs/addons/catalogue.h"
 #include "specs/addons/merge_values.h"
+#include "specs/base/characters.h"
 #include "specs/did_you_mean.h"
 #include "specs/ip.h"
 #include "specs/load/load_steps.h"
 #include "specs/names.h"
 #include "specs/secrets/unknown_secret.h"
-#include "specs/text/characters.h"
 
 namespace tbx {
 namespace {

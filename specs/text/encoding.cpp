@@ -4,7 +4,7 @@
 
 #include <cstddef>
 
-#include "specs/text/characters.h"
+#include "specs/base/characters.h"
 
 namespace tbx {
 namespace {

@@ -6,7 +6,7 @@
 #include <cctype>
 #include <tuple>
 
-#include "specs/text/characters.h"
+#include "specs/base/characters.h"
 #include "specs/text/fitted_problems.h"
 
 namespace tbx {

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string_view>
 
-#include "specs/text/characters.h"
+#include "specs/base/characters.h"
 #include "specs/text/invisible.h"
 
 namespace tbx {

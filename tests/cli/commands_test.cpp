@@ -10,8 +10,8 @@
 
 #include "cli/arguments/command_table.h"
 #include "cli/arguments/help.h"
-#include "engine/base/text_layout.h"
 #include "providers/sim/verbs/world_verbs.h"
+#include "specs/base/text_layout.h"
 #include "specs/embedded.h"
 #include "specs/load/load.h"
 #include "specs/versions/versions.h"

@@ -2,9 +2,9 @@
 // command that mends it. On a good host it finds none.
 #include <fmt/format.h>
 
-#include "engine/base/json_writer.h"
 #include "engine/health/findings.h"
 #include "providers/hyperv/host_health.h"
+#include "specs/base/json_writer.h"
 #include "specs/versions/versions.h"
 #include "tests/support/fakes/traced_scripts.h"
 #include "tests/support/worlds/spec_text.h"

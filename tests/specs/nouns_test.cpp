@@ -1,11 +1,11 @@
 // The small nouns: sizes, durations, addresses, names, versions, near misses, digests.
 #include <gtest/gtest.h>
 
+#include "specs/base/sha256.h"
 #include "specs/did_you_mean.h"
 #include "specs/ip.h"
 #include "specs/names.h"
 #include "specs/quantity.h"
-#include "specs/sha256.h"
 #include "specs/text/scalar.h"
 #include "specs/versions/versions.h"
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <thread>
 
-#include "engine/base/error.h"
 #include "providers/kubectl/post_to_service.h"
 #include "providers/local/local_tools.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/json_as_yaml.h"
+#include "specs/base/json_as_yaml.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -8,8 +8,8 @@
 #include "providers/helm/tool/chart_digest.h"
 #include "providers/local/private_work_folder.h"
 #include "specs/addons/chart_reference.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 
 namespace tbx {
 

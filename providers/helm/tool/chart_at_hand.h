@@ -6,9 +6,9 @@
 #include <stop_token>
 #include <string>
 
-#include "engine/base/error.h"
 #include "providers/helm/tool/helm_command.h"
 #include "providers/helm/tool/release_record.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -9,8 +9,8 @@
 
 #include "providers/chart_source.h"
 #include "specs/addons/chart_reference.h"
+#include "specs/base/sha256.h"
 #include "specs/load/load.h"
-#include "specs/sha256.h"
 #include "specs/text/line_ends.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 
 #include "providers/helm/tool/chart_at_hand.h"
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/json_as_yaml.h"
 #include "providers/local/private_work_folder.h"
+#include "specs/base/json_as_yaml.h"
 #include "specs/load/load.h"
 
 namespace tbx {

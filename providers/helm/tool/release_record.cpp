@@ -8,10 +8,10 @@
 
 #include <fmt/format.h>
 
-#include "providers/json_place.h"
-#include "providers/local/base64.h"
 #include "providers/local/gunzip.h"
 #include "providers/local/write_archive.h"
+#include "specs/base/base64.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/kubectl/cluster_label.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

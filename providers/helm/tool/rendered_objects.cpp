@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 #include "specs/text/go_scalar.h"
 #include "specs/text/yaml_tree.h"
 

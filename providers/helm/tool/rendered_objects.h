@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/helm/tool/release_record.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

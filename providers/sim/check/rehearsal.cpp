@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "engine/run/converge.h"
 #include "engine/run/look.h"
 #include "providers/sim/sim_provider.h"
 #include "providers/sim/sim_runner.h"
 #include "providers/sim/world_lock.h"
+#include "specs/base/text_layout.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx::sim {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "providers/credentials/credentials.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

@@ -3,9 +3,9 @@
 #include <map>
 #include <string_view>
 
-#include "engine/base/find_sorted.h"
 #include "providers/sim/systems/observe.h"
 #include "providers/sim/world/state.h"
+#include "specs/base/find_sorted.h"
 
 namespace tbx::sim {
 

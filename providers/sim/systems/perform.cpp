@@ -3,9 +3,9 @@
 
 #include <type_traits>
 
-#include "engine/base/assertion.h"
 #include "providers/sim/systems/waits.h"
 #include "providers/sim/world/rules.h"
+#include "specs/base/assertion.h"
 
 namespace tbx::sim {
 

@@ -4,11 +4,11 @@
 #include <optional>
 #include <string>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed.h"
 #include "engine/ops/op.h"
 #include "providers/sim/systems/credential_store.h"
 #include "providers/sim/world/live_world.h"
+#include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx::sim {

@@ -4,12 +4,12 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/json_text.h"
 #include "engine/facts/ownership.h"
 #include "providers/sim/systems/perform.h"
 #include "providers/sim/systems/script_made.h"
 #include "providers/sim/systems/script_remains.h"
 #include "providers/sim/world/rules.h"
+#include "specs/base/json_text.h"
 
 namespace tbx::sim {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "engine/adopt/found_cluster.h"
-#include "engine/base/error.h"
 #include "providers/sim/world/live_world.h"
 #include "providers/sim/world/script_charts.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

@@ -9,8 +9,8 @@
 
 #include "engine/adopt/adoption.h"
 #include "providers/credentials/credentials.h"
-#include "providers/local/base64.h"
 #include "providers/local/private_file.h"
+#include "specs/base/base64.h"
 #include "specs/load/load.h"
 
 namespace tbx::sim {

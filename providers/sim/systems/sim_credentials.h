@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/adopt/found_cluster.h"
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

@@ -5,11 +5,11 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/described.h"
 #include "engine/ops/op.h"
 #include "providers/sim/verbs/disturbances.h"
 #include "providers/sim/world/rules.h"
 #include "providers/sim/world/state.h"
+#include "specs/base/described.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx::sim {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described.h"
 #include "providers/sim/verbs/disturbances.h"
 #include "providers/sim/world/rules.h"
+#include "specs/base/described.h"
 #include "specs/did_you_mean.h"
 #include "specs/quantity.h"
 

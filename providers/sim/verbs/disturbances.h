@@ -4,8 +4,8 @@
 #include <span>
 #include <string>
 
-#include "engine/base/error.h"
 #include "providers/sim/world/live_world.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

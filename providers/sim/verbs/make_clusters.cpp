@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "providers/sim/systems/script_made.h"
 #include "providers/sim/systems/script_remains.h"
 #include "providers/sim/verbs/disturbances.h"
+#include "specs/base/text_layout.h"
 #include "specs/names.h"
 
 namespace tbx::sim {

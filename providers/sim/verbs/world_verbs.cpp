@@ -6,10 +6,10 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
 #include "providers/sim/verbs/disturbances.h"
 #include "providers/sim/world/rules.h"
 #include "providers/sim/world/world_document.h"
+#include "specs/base/text_layout.h"
 #include "specs/did_you_mean.h"
 #include "specs/quantity.h"
 

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
-#include "engine/base/two_columns.h"
 #include "providers/sim/world/world_file.h"
+#include "specs/base/error.h"
+#include "specs/base/two_columns.h"
 
 namespace tbx::sim {
 

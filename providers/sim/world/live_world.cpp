@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/assertion.h"
 #include "providers/sim/world/rules.h"
-#include "specs/sha256.h"
+#include "specs/base/assertion.h"
+#include "specs/base/sha256.h"
 
 namespace tbx::sim {
 

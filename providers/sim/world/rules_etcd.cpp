@@ -1,9 +1,9 @@
 // What etcd does by itself: members that come, are promoted, and move to new addresses; and the API that follows.
 #include <algorithm>
 
-#include "engine/base/assertion.h"
 #include "providers/sim/world/rules.h"
 #include "providers/sim/world/state.h"
+#include "specs/base/assertion.h"
 
 namespace tbx::sim {
 

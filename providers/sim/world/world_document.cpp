@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 
 namespace tbx::sim {
 

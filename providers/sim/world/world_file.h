@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <functional>
 
-#include "engine/base/error.h"
 #include "providers/sim/world/live_world.h"
 #include "providers/sim/world/shared_file.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "engine/base/described_json.h"
 #include "providers/sim/world/world_parts.h"
+#include "specs/base/described_json.h"
 
 namespace tbx::sim {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/error.h"
 #include "providers/sim/world/live_world.h"
+#include "specs/base/error.h"
 
 namespace tbx::sim {
 

@@ -7,7 +7,6 @@
 
 #include "engine/adopt/own_settings.h"
 #include "providers/credentials/credentials.h"
-#include "providers/json_place.h"
 #include "providers/local/private_work_folder.h"
 #include "providers/process/parallel.h"
 #include "providers/talos/node_answer.h"
@@ -16,6 +15,7 @@
 #include "providers/talos/parse/parse_node.h"
 #include "providers/talos/talos_node.h"
 #include "providers/talos/tool/machine_configs.h"
+#include "specs/base/json_place.h"
 #include "specs/load/load.h"
 #include "specs/names.h"
 #include "specs/quantity.h"

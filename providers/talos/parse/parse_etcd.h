@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_host.h"
 #include "providers/process/command_output.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

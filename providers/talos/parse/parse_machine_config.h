@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/configs/config_paths.h"
 #include "providers/talos/parse/parse_resources.h"
+#include "specs/base/error.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {

@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/facts/observed_talos.h"
 #include "providers/talos/parse/parse_resources.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

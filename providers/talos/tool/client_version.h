@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/error.h"
 #include "engine/plan/plan.h"
 #include "providers/local/release_range.h"
 #include "providers/talos/tool/talosctl.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "providers/credentials/credentials.h"
-#include "providers/json_as_yaml.h"
-#include "providers/json_place.h"
 #include "providers/local/private_work_folder.h"
 #include "providers/talos/parse/parse_machine_config.h"
+#include "specs/base/json_as_yaml.h"
+#include "specs/base/json_place.h"
 #include "specs/load/load.h"
 #include "specs/versions/versions.h"
 

@@ -1,7 +1,7 @@
 // How a plan file finds the spec again, on another machine too.
 #include "cli/plans/plan_file.h"
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 #include "tests/support/command_line.h"
 
 namespace tbx::test {

@@ -6,9 +6,9 @@
 
 #include "engine/adopt/adoption.h"
 #include "engine/adopt/take_over.h"
-#include "engine/base/json_text.h"
 #include "engine/configs/config_merge.h"
 #include "engine/configs/generated_config.h"
+#include "specs/base/json_text.h"
 #include "specs/load/load.h"
 #include "specs/secrets/mask.h"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 #include "tests/support/worlds/script_cluster.h"
 
 namespace tbx::test {

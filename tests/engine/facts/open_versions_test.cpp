@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 #include "specs/spec_json.h"
 #include "specs/versions/versions.h"
 #include "tests/support/texts/plan_words.h"

@@ -5,7 +5,7 @@
 
 #include <set>
 
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 namespace {

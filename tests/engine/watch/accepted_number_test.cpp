@@ -1,9 +1,9 @@
 // A number that the file accepts until a day is no news before that day is over.
 #include <gtest/gtest.h>
 
-#include "engine/base/time_text.h"
 #include "engine/watch/judge.h"
 #include "specs/addons/accepted_fields.h"
+#include "specs/base/time_text.h"
 #include "tests/support/worlds/converged_world.h"
 
 namespace tbx {

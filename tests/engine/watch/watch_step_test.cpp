@@ -6,7 +6,7 @@
 #include <map>
 #include <sstream>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 namespace {

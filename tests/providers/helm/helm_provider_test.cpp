@@ -13,7 +13,7 @@
 #include "engine/facts/ownership.h"
 #include "providers/credentials/api_server.h"
 #include "providers/local/private_file.h"
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 #include "tests/support/fakes/helm_stage.h"
 
 namespace tbx {

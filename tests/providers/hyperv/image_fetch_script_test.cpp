@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 #include "tests/support/fakes/http_server.h"
 #include "tests/support/fakes/traced_scripts.h"
 

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <mutex>
 
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 #include "tests/support/command_line.h"
 #include "tests/support/worlds/converged_world.h"
 #include "tests/support/worlds/recorded.h"

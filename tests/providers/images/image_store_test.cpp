@@ -7,7 +7,7 @@
 #include <future>
 
 #include "providers/local/local_tools.h"
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/http_server.h"
 #include "tests/support/lab/real_tool.h"

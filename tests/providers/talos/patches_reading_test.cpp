@@ -3,8 +3,8 @@
 
 #include <fstream>
 
-#include "providers/json_as_yaml.h"
 #include "providers/local/local_tools.h"
+#include "specs/base/json_as_yaml.h"
 #include "specs/patches/patch_rules.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/lab/real_tool.h"

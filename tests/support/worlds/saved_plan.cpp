@@ -1,7 +1,7 @@
 // Writes the files, and reads journals.
 #include "tests/support/worlds/saved_plan.h"
 
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 
 namespace tbx::test {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/base64.h"
 #include "providers/local/write_archive.h"
+#include "specs/base/base64.h"
 
 namespace tbx::test {
 

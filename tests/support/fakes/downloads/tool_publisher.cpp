@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "providers/downloads/tool_source.h"
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 #include "tests/support/fakes/downloads/packed_by_tar.h"
 
 namespace tbx::test {

@@ -1,4 +1,4 @@
-#include "providers/json_place.h"
+#include "specs/base/json_place.h"
 
 #include <algorithm>
 

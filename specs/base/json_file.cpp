@@ -1,4 +1,4 @@
-#include "engine/base/json_file.h"
+#include "specs/base/json_file.h"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
-#include "engine/base/markdown_text.h"
+#include "specs/base/markdown_text.h"
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -1,10 +1,10 @@
-#include "engine/base/json_writer.h"
+#include "specs/base/json_writer.h"
 
 #include <algorithm>
 
 #include <nlohmann/json.hpp>
 
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 
 namespace tbx {
 namespace {

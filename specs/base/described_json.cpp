@@ -1,4 +1,4 @@
-#include "engine/base/described_json.h"
+#include "specs/base/described_json.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
-#include "engine/base/xml_text.h"
+#include "specs/base/xml_text.h"
 
 #include <algorithm>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 namespace {

@@ -1,4 +1,4 @@
-#include "providers/local/base64.h"
+#include "specs/base/base64.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Which errors may be retried, and their names.
-#include "engine/base/error.h"
+#include "specs/base/error.h"
 
 namespace tbx {
 

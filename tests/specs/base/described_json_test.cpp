@@ -1,5 +1,5 @@
 // Described structs to JSON and back: names, types, and what is said when a document has another shape.
-#include "engine/base/described_json.h"
+#include "specs/base/described_json.h"
 
 #include <map>
 #include <optional>
@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include "engine/base/json_writer.h"
+#include "specs/base/json_writer.h"
 #include "tests/support/property.h"
 
 namespace tbx {

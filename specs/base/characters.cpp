@@ -1,4 +1,4 @@
-#include "specs/text/characters.h"
+#include "specs/base/characters.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "engine/base/json_text.h"
+#include "specs/base/json_text.h"
 
 #include <algorithm>
 #include <array>

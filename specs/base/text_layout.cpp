@@ -1,12 +1,12 @@
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
-#include "engine/base/two_columns.h"
-#include "specs/text/characters.h"
+#include "specs/base/characters.h"
+#include "specs/base/two_columns.h"
 
 namespace tbx {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/time_text.h"
+#include "specs/base/time_text.h"
 
 namespace tbx {
 

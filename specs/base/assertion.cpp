@@ -1,4 +1,4 @@
-#include "engine/base/assertion.h"
+#include "specs/base/assertion.h"
 
 #include <cstdio>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-#include "specs/sha256.h"
+#include "specs/base/sha256.h"
 
 #include <array>
 

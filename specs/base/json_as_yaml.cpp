@@ -1,4 +1,4 @@
-#include "providers/json_as_yaml.h"
+#include "specs/base/json_as_yaml.h"
 
 #include <fmt/format.h>
 

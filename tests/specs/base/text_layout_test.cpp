@@ -1,5 +1,5 @@
 // Text for a terminal: widths, wrapping, and what is made of text that comes from outside.
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

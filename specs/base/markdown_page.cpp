@@ -1,8 +1,8 @@
-#include "engine/base/markdown_page.h"
+#include "specs/base/markdown_page.h"
 
 #include <fmt/format.h>
 
-#include "engine/base/text_layout.h"
+#include "specs/base/text_layout.h"
 
 namespace tbx {
 

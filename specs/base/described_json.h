@@ -11,8 +11,8 @@
 #include <boost/json.hpp>
 #include <nlohmann/json.hpp>
 
-#include "engine/base/described.h"
-#include "engine/base/json_writer.h"
+#include "specs/base/described.h"
+#include "specs/base/json_writer.h"
 
 namespace tbx {
 

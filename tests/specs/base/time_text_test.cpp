@@ -1,4 +1,4 @@
-#include "engine/base/time_text.h"
+#include "specs/base/time_text.h"
 
 #include <gtest/gtest.h>
 

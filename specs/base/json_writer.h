@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/described.h"
+#include "specs/base/described.h"
 
 namespace tbx {
 
