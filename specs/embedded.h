@@ -24,7 +24,7 @@ std::span<const EmbeddedFile> embedded_examples();
 /// What is run in Windows PowerShell, of providers/hyperv/scripts/, sorted by name.
 std::span<const EmbeddedFile> embedded_scripts();
 
-/// The style sheet and the script of engine/page/.
+/// The style sheet and the script of engine/views/page/.
 std::span<const EmbeddedFile> embedded_page_parts();
 
 /// The schema "cluster", "plan", "observed" or "events"; empty for an unknown name.

@@ -22,7 +22,7 @@
 #include "engine/facts/ownership.h"
 #include "engine/plan/impact_limit.h"
 #include "engine/plan/schedule.h"
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 #include "specs/did_you_mean.h"
 #include "specs/text/problem.h"
 

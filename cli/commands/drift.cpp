@@ -1,5 +1,5 @@
 // tbx drift: which fields of reality differ from the file.
-#include "engine/drift/drift.h"
+#include "engine/views/drift/drift.h"
 
 #include <fmt/format.h>
 
@@ -16,7 +16,7 @@
 #include "cli/terminal/messages.h"
 #include "cli/watch/last_watched.h"
 #include "engine/facts/machine_paths.h"
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 #include "engine/watch/since.h"
 #include "specs/base/assertion.h"
 

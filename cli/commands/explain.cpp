@@ -1,5 +1,5 @@
 // tbx explain: one action of the plan, a safety rule, or one key of the file, with all that it rests on.
-#include "engine/explain/explain.h"
+#include "engine/views/explain/explain.h"
 
 #include <fmt/format.h>
 

@@ -16,7 +16,7 @@
 #include "cli/terminal/messages.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/plan/impact_limit.h"
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 #include "specs/load/load.h"
 #include "specs/load/other_files.h"
 

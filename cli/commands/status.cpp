@@ -1,5 +1,5 @@
 // tbx status: the state of the cluster, on one screen.
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 
 #include <fmt/format.h>
 
@@ -21,8 +21,8 @@
 #include "cli/terminal/renewed_text.h"
 #include "cli/watch/last_watched.h"
 #include "engine/facts/open_versions.h"
-#include "engine/overview/overview_json.h"
 #include "engine/run/look.h"
+#include "engine/views/status/overview_json.h"
 #include "providers/credentials/credentials.h"
 #include "specs/base/text_layout.h"
 #include "specs/base/time_text.h"

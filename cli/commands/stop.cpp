@@ -9,7 +9,7 @@
 #include "cli/session/change.h"
 #include "cli/session/folder_as_seen.h"
 #include "cli/terminal/messages.h"
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 
 namespace tbx {
 namespace {

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "engine/overview/overview.h"
+#include "engine/views/status/overview.h"
 #include "specs/quantity.h"
 
 namespace tbx {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "engine/report/status.h"
+#include "engine/views/status/status.h"
 
 namespace tbx {
 

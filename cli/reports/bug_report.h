@@ -7,7 +7,7 @@
 
 #include "cli/session/examine.h"
 #include "engine/facts/observed.h"
-#include "engine/health/render_findings.h"
+#include "engine/views/doctor/render_findings.h"
 #include "providers/local/write_archive.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/page/page.h"
+#include "engine/views/page/page.h"
 #include "engine/watch/watch_state.h"
 #include "specs/cluster_spec.h"
 

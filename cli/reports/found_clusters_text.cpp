@@ -7,7 +7,7 @@
 
 #include "cli/reports/left_behind_text.h"
 #include "engine/adopt/take_over.h"
-#include "engine/report/render_text.h"
+#include "engine/views/plan/render_text.h"
 #include "specs/quantity.h"
 
 namespace tbx {

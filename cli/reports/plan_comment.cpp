@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/report/render_markdown.h"
+#include "engine/views/plan/render_markdown.h"
 
 namespace tbx {
 

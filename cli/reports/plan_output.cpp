@@ -9,10 +9,10 @@
 #include "cli/reports/facts_age.h"
 #include "cli/reports/plan_comment.h"
 #include "engine/plan/graph.h"
+#include "engine/plan/render_json.h"
 #include "engine/plan/schedule.h"
-#include "engine/report/render_dot.h"
-#include "engine/report/render_json.h"
-#include "engine/report/render_text.h"
+#include "engine/views/plan/render_dot.h"
+#include "engine/views/plan/render_text.h"
 #include "specs/base/assertion.h"
 #include "specs/spec_json.h"
 

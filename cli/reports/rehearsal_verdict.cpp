@@ -7,7 +7,7 @@
 
 #include "engine/plan/graph.h"
 #include "engine/plan/schedule.h"
-#include "engine/report/render_totals.h"
+#include "engine/views/plan/render_totals.h"
 
 namespace tbx {
 namespace {

@@ -8,7 +8,7 @@
 
 #include "cli/session/cluster_folder.h"
 #include "cli/session/wire.h"
-#include "engine/health/known_health.h"
+#include "engine/facts/known_health.h"
 #include "engine/run/look.h"
 #include "providers/access/hosts_file.h"
 #include "providers/hyperv/host_health.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/arguments/arguments.h"
-#include "engine/health/health.h"
+#include "engine/facts/health.h"
 #include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 

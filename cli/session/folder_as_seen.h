@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <string>
 
-#include "engine/explain/explain.h"
 #include "engine/plan/plan.h"
 #include "engine/run/converge.h"
+#include "engine/views/explain/explain.h"
 
 namespace tbx {
 

@@ -7,9 +7,9 @@
 #include "cli/session/examine.h"
 #include "cli/session/session.h"
 #include "cli/terminal/messages.h"
+#include "engine/facts/known_health.h"
 #include "engine/facts/open_versions.h"
-#include "engine/health/findings.h"
-#include "engine/health/known_health.h"
+#include "engine/views/doctor/findings.h"
 #include "specs/versions/releases.h"
 
 namespace tbx {

@@ -4,7 +4,7 @@
 
 #include "cli/session/cluster_folder.h"
 #include "cli/terminal/messages.h"
-#include "cli/watch/message_lines.h"
+#include "engine/watch/message_lines.h"
 #include "providers/messages/courier.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include "cli/arguments/watch_arguments.h"
 #include "cli/watch/git_branch.h"
 #include "engine/facts/observed.h"
-#include "engine/overview/overview.h"
+#include "engine/views/status/overview.h"
 #include "engine/watch/changes.h"
 #include "engine/watch/watch_state.h"
 

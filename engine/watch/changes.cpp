@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <array>
 
-#include "engine/drift/drift_groups.h"
 #include "engine/facts/open_versions.h"
 #include "engine/plan/impact_limit.h"
+#include "engine/views/drift/drift_groups.h"
 #include "specs/base/time_text.h"
 #include "specs/spec_json.h"
 

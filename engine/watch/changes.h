@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "engine/drift/drift.h"
 #include "engine/plan/plan.h"
+#include "engine/views/drift/drift.h"
 #include "engine/watch/limits.h"
 #include "engine/watch/watch_state.h"
 

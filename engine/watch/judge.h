@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "engine/drift/drift.h"
 #include "engine/facts/observed.h"
+#include "engine/views/drift/drift.h"
 #include "engine/watch/changes.h"
 #include "engine/watch/watch_step.h"
 

@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-#include "engine/drift/drift.h"
-#include "engine/overview/overview.h"
 #include "engine/plan/plan.h"
+#include "engine/views/drift/drift.h"
+#include "engine/views/status/overview.h"
 
 namespace tbx {
 

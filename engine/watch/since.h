@@ -1,7 +1,7 @@
 // Since when things differ, as the watch knows it.
 #pragma once
 
-#include "engine/drift/drift.h"
+#include "engine/views/drift/drift.h"
 #include "engine/watch/watch_state.h"
 
 namespace tbx {

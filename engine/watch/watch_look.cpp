@@ -6,7 +6,7 @@
 #include <array>
 #include <map>
 
-#include "engine/drift/drift_groups.h"
+#include "engine/views/drift/drift_groups.h"
 
 namespace tbx {
 namespace {

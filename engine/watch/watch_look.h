@@ -6,9 +6,9 @@
 
 #include <boost/describe.hpp>
 
-#include "engine/drift/drift.h"
-#include "engine/overview/overview.h"
 #include "engine/plan/plan.h"
+#include "engine/views/drift/drift.h"
+#include "engine/views/status/overview.h"
 
 namespace tbx {
 

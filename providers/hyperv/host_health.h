@@ -7,7 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "engine/health/health.h"
+#include "engine/facts/health.h"
 #include "providers/powershell/powershell.h"
 #include "specs/cluster_spec.h"
 

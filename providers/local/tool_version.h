@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/health/health.h"
+#include "engine/facts/health.h"
 
 namespace tbx {
 

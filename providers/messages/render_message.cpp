@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/messages/message_text.h"
+#include "engine/watch/message_text.h"
 #include "specs/base/assertion.h"
 #include "specs/base/base64.h"
 #include "specs/base/described_json.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <system_error>
 
-#include "engine/health/host_health.h"
+#include "engine/facts/host_health.h"
 #include "providers/powershell/powershell.h"
 
 namespace tbx {

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include "engine/plan/plan.h"
+#include "engine/plan/render_json.h"
 #include "engine/plan/schedule.h"
-#include "engine/report/render_json.h"
-#include "engine/report/render_markdown.h"
-#include "engine/report/render_text.h"
+#include "engine/views/plan/render_markdown.h"
+#include "engine/views/plan/render_text.h"
 #include "specs/load/load.h"
 #include "tests/support/worlds/converged_world.h"
 

@@ -2,7 +2,7 @@
 // command that mends it. On a good host it finds none.
 #include <fmt/format.h>
 
-#include "engine/health/findings.h"
+#include "engine/views/doctor/findings.h"
 #include "providers/hyperv/host_health.h"
 #include "specs/base/json_writer.h"
 #include "specs/versions/versions.h"

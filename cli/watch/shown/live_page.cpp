@@ -5,9 +5,9 @@
 #include "cli/session/cluster_folder.h"
 #include "cli/session/run_journal.h"
 #include "cli/watch/commit_file.h"
-#include "engine/page/html.h"
-#include "engine/page/page_frame.h"
-#include "engine/page/run_page.h"
+#include "engine/views/page/html.h"
+#include "engine/views/page/page_frame.h"
+#include "engine/views/page/run_page.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/overview/overview.h"
+#include "engine/views/status/overview.h"
 #include "engine/watch/metrics.h"
 
 namespace tbx {

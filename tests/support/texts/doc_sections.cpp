@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/arguments/help.h"
-#include "engine/explain/key_meanings.h"
+#include "engine/views/explain/key_meanings.h"
 #include "providers/sim/verbs/world_verbs.h"
 #include "specs/embedded.h"
 

@@ -1,0 +1,18 @@
+// The first lines of a plan: what its users will notice.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/views/plan/render_text.h"
+
+namespace tbx {
+
+/// The worst first, each without a full stop: "ha-cp-02 is deleted, with all its data", "about 5 min; 1.8 GB to
+/// download".
+std::vector<std::string> notices_of(const Plan& plan, const RenderOptions& options);
+
+/// "about 5 min; 1.8 GB to download"
+std::string time_text(const RenderOptions& options);
+
+}  // namespace tbx

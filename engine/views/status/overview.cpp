@@ -1,0 +1,78 @@
+#include "engine/views/status/overview.h"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "engine/facts/ownership.h"
+#include "engine/rules/bootstrap_rules.h"
+#include "engine/views/status/etcd_overview.h"
+#include "engine/views/status/sentence.h"
+#include "engine/views/status/things.h"
+#include "specs/base/text_layout.h"
+#include "specs/quantity.h"
+
+namespace tbx {
+namespace {
+
+/// Hyper-V may hide while the cluster answers all the same.
+Life life_of(const Ownership& ours, const Plan& plan) {
+  const Observed& found = ours.found();
+  if (found.host.presence != Presence::present) {
+    return found.kubernetes.presence == Presence::present ? Life::running : Life::unknown;
+  }
+  if (etcd_phase(ours) == EtcdPhase::never_bootstrapped && !is_on_host(ours)) return Life::absent;
+  return plan.purpose == Purpose::sleep || is_asleep(ours) ? Life::asleep : Life::running;
+}
+
+/// What runs; before anything does, what the file wants.
+std::string talos_version_of(const Ownership& ours) {
+  std::set<std::string> running;
+  for (const auto& [name, talos] : ours.found().talos) {
+    if (talos.presence == Presence::present && !talos.version.empty()) running.insert(talos.version);
+  }
+  return running.empty() ? ours.wanted().talos_version : fmt::format("{}", fmt::join(running, " and "));
+}
+
+std::string kubernetes_version_of(const KubernetesState& kubernetes) {
+  if (!kubernetes.version.empty()) return kubernetes.version;
+  return kubernetes.presence == Presence::present && !kubernetes.nodes.empty()
+             ? kubernetes.nodes.front().kubelet_version
+             : "";
+}
+
+/// Of a cluster that is asleep there is nothing to ask, and nothing hides.
+std::vector<SystemOverview> systems_of(const Observed& found, Life life) {
+  const auto seen = [&](System system, Presence presence, const std::string& reason) -> SystemOverview {
+    const bool is_off = life == Life::asleep && system != System::hyperv;
+    if (is_off || presence != Presence::unknown) return {system, true, ""};
+    return {system, false, printable(reason)};
+  };
+  return {seen(System::hyperv, found.host.presence, found.host.reason),
+          seen(System::talos, found.talos_presence, found.talos_reason),
+          seen(System::kubernetes, found.kubernetes.presence, found.kubernetes.reason),
+          seen(System::helm, found.helm.presence, found.helm.reason),
+          seen(System::access, found.access.presence, found.access.reason)};
+}
+
+}  // namespace
+
+Overview overview_of(const ClusterSpec& wanted, const Observed& found, const Plan& plan) {
+  const Ownership ours(wanted, found, Ownership::Lookups::often);
+  Overview overview;
+  overview.cluster = wanted.name;
+  overview.life = life_of(ours, plan);
+  overview.talos_version = talos_version_of(ours);
+  overview.kubernetes_version = kubernetes_version_of(found.kubernetes);
+  overview.etcd = etcd_overview_of(ours);
+  overview.systems = systems_of(found, overview.life);
+  overview.things = things_of(ours);
+  overview.host_memory_bytes = found.host.memory_mib * mebibyte;
+  overview.is_down = !why_down(overview, ours).empty();
+  overview.sentence = sentence_of(overview, ours);
+  return overview;
+}
+
+}  // namespace tbx

@@ -1,0 +1,13 @@
+// An overview as the document of `tbx status --format json`.
+#pragma once
+
+#include <string>
+
+#include "engine/views/status/overview.h"
+
+namespace tbx {
+
+/// Schema: schemas/status.schema.json.
+std::string overview_to_json(const Overview& overview);
+
+}  // namespace tbx

@@ -1,0 +1,174 @@
+#include "engine/views/status/things.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "specs/addons/ingress_way.h"
+#include "specs/base/described.h"
+#include "specs/base/text_layout.h"
+#include "specs/quantity.h"
+
+namespace tbx {
+namespace {
+
+struct Answer {
+  Readiness state = Readiness::unknown;
+  std::string reason;
+};
+
+Answer ready() { return {Readiness::ready, ""}; }
+Answer not_ready(std::string_view reason) { return {Readiness::not_ready, printable(reason)}; }
+Answer unknown(std::string_view reason) { return {Readiness::unknown, printable(reason)}; }
+
+std::string power_text(Power power) {
+  switch (power) {
+    case Power::off:
+      return "off";
+    case Power::saved:
+      return "off, its state saved";
+    case Power::paused:
+      return "paused";
+    case Power::transition:
+      return "starting or stopping";
+    case Power::running:
+      break;
+  }
+  return "running";
+}
+
+/// Why a running node that is not Ready may be so: Talos knows best.
+std::string not_ready_text(const TalosNode* talos) {
+  const bool is_on_its_way = talos != nullptr && talos->presence == Presence::present &&
+                             talos->stage != TalosStage::running && talos->stage != TalosStage::unreachable;
+  return is_on_its_way ? fmt::format("not Ready, Talos is {}", enum_name(talos->stage)) : "not Ready";
+}
+
+Answer node_answer(const Observed& found, std::string_view name, const Machine* machine) {
+  const KubernetesNode* node = kubernetes_node(found.kubernetes, name);
+  if (found.host.presence == Presence::present) {
+    if (machine == nullptr) return not_ready("no VM");
+    // Kubernetes takes 40 s to notice.
+    if (machine->power != Power::running) return not_ready(power_text(machine->power));
+  }
+  if (found.kubernetes.presence == Presence::unknown) return unknown("Kubernetes does not answer");
+  if (node == nullptr) return not_ready("not in Kubernetes");
+  return node->ready ? ready() : not_ready(not_ready_text(talos_node(found, name)));
+}
+
+class Things {
+ public:
+  explicit Things(const Ownership& ours) : ours_(ours), wanted_(ours.wanted()), found_(ours.found()) {}
+
+  std::vector<ThingOverview> all() {
+    for (const NodeSpec& spec : wanted_.nodes) add_node(spec);
+    for (const Machine& machine : found_.host.machines) {
+      if (ours_.is_ours(machine) && wanted_node(wanted_, machine.name) == nullptr) add_extra_node(machine);
+    }
+    for (const AddonSpec& addon : wanted_.addons) {
+      add_addon(addon.name, addon.version, release_named(found_.helm, addon.name), true);
+    }
+    for (const Release& release : found_.helm.releases) {
+      if (release.ours && wanted_addon(wanted_, release.name) == nullptr) add_addon(release.name, "", &release, false);
+    }
+    for (const RouteSpec& route : wanted_.routes) add_route(route, true);
+    for (const RouteState& route : found_.kubernetes.routes) {
+      const bool is_extra =
+          route.ours && std::ranges::find(wanted_.routes, route.host, &RouteSpec::host) == wanted_.routes.end();
+      if (!is_extra) continue;
+      RouteSpec known;
+      known.host = route.host;
+      add_route(known, false);
+    }
+    return std::move(things_);
+  }
+
+ private:
+  ThingOverview& add(ThingKind kind, const std::string& name, Answer answer) {
+    ThingOverview& thing = things_.emplace_back();
+    thing.kind = kind;
+    thing.name = name;
+    thing.state = answer.state;
+    thing.reason = std::move(answer.reason);
+    return thing;
+  }
+
+  void add_node(const NodeSpec& spec) {
+    const Machine* machine = ours_.machine(spec.name);
+    ThingOverview& thing = add(ThingKind::node, spec.name, node_answer(found_, spec.name, machine));
+    thing.role = spec.role == Role::control_plane ? "control-plane" : "worker";
+    thing.pool = spec.pool;
+    thing.cpus = spec.cpu_count;
+    thing.memory_bytes = spec.memory_mib * mebibyte;
+    describe(thing, machine);
+  }
+
+  void add_extra_node(const Machine& machine) {
+    ThingOverview& thing = add(ThingKind::node, machine.name, node_answer(found_, machine.name, &machine));
+    thing.is_wanted = false;
+    thing.role = place_of(wanted_, machine.name, machine.mark).role == Role::control_plane ? "control-plane" : "worker";
+    describe(thing, &machine);
+  }
+
+  /// A node without a VM has the sizes of the file, if any.
+  void describe(ThingOverview& thing, const Machine* machine) const {
+    thing.is_there = machine != nullptr || kubernetes_node(found_.kubernetes, thing.name) != nullptr;
+    const TalosNode* talos = talos_node(found_, thing.name);
+    if (talos != nullptr && talos->presence == Presence::present) thing.version = talos->version;
+    if (machine == nullptr) return;
+    thing.is_running = machine->power == Power::running;
+    thing.address = machine->dhcp_address;
+    thing.cpus = machine->cpu_count;
+    thing.memory_bytes = machine->memory_mib * mebibyte;
+  }
+
+  Answer release_answer(const Release* release) const {
+    if (release == nullptr) {
+      return found_.helm.presence == Presence::unknown ? unknown("Helm does not answer") : not_ready("not installed");
+    }
+    if (release->status != "deployed") return not_ready(release->status);
+    if (release->ready == Presence::present) return ready();
+    if (!release->not_ready.empty()) return not_ready(fmt::format("{}", fmt::join(release->not_ready, "; ")));
+    return release->ready == Presence::unknown ? unknown("deployed") : not_ready("not ready");
+  }
+
+  void add_addon(const std::string& name, const std::string& version, const Release* release, bool is_wanted) {
+    ThingOverview& thing = add(ThingKind::addon, name, release_answer(release));
+    thing.is_wanted = is_wanted;
+    thing.is_there = release != nullptr;
+    thing.version = release == nullptr ? version : release->version;
+  }
+
+  Answer probe_answer(const ProbeState* probe) const {
+    if (probe == nullptr) return unknown("not probed");
+    if (probe->answers) return ready();
+    return not_ready(probe->detail.empty() ? "does not answer" : fmt::format("does not answer ({})", probe->detail));
+  }
+
+  void add_route(const RouteSpec& route, bool is_wanted) {
+    const auto probe = std::ranges::find(found_.access.probes, route.host, &ProbeState::host);
+    const bool is_probed = probe != found_.access.probes.end();
+    ThingOverview& thing = add(ThingKind::route, route.host, probe_answer(is_probed ? &*probe : nullptr));
+    thing.is_wanted = is_wanted;
+    const bool is_in_kubernetes =
+        std::ranges::find(found_.kubernetes.routes, route.host, &RouteState::host) != found_.kubernetes.routes.end();
+    thing.is_there = is_in_kubernetes || (is_probed && probe->answers);
+    thing.address = web_address(way_, route);
+  }
+
+  const Ownership& ours_;
+  const ClusterSpec& wanted_;
+  const Observed& found_;
+  const IngressWay way_ = ingress_way(wanted_);
+  std::vector<ThingOverview> things_;
+};
+
+}  // namespace
+
+std::vector<ThingOverview> things_of(const Ownership& ours) { return Things(ours).all(); }
+
+}  // namespace tbx

@@ -1,0 +1,14 @@
+// Nodes, addons and routes of an overview, one by one.
+#pragma once
+
+#include <vector>
+
+#include "engine/facts/ownership.h"
+#include "engine/views/status/overview.h"
+
+namespace tbx {
+
+/// Those of the file, and those of ours that it does not name. Nodes by pool, then addons, then routes.
+std::vector<ThingOverview> things_of(const Ownership& ours);
+
+}  // namespace tbx
