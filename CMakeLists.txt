@@ -42,7 +42,7 @@ target_sources(tbx_engine PRIVATE $<TARGET_OBJECTS:tbx_engine_light>)
 target_link_libraries(tbx_engine ${tbx_engine_scope} tbx_specs)
 
 # spdlog without the copy of fmt that it brings.
-set_source_files_properties(providers/local/call_log.cpp PROPERTIES
+set_source_files_properties(providers/support/tools/call_log.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS SPDLOG_FMT_EXTERNAL)
 set(shared_rooms process local credentials kubectl powershell)  # what several providers use
 list(TRANSFORM shared_rooms PREPEND providers/ OUTPUT_VARIABLE shared_folders)

@@ -28,9 +28,9 @@ std::optional<int> run_by_windows(const std::vector<std::string>&, const Streams
 #include "cli/session/cluster_folder.h"
 #include "cli/terminal/messages.h"
 #include "providers/access/users_kubeconfig.h"
-#include "providers/local/local_tools.h"
-#include "providers/process/attached_program.h"
-#include "providers/process/child_process.h"
+#include "providers/support/process/attached_program.h"
+#include "providers/support/process/child_process.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/load/load.h"
 
 namespace tbx {

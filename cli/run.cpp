@@ -15,7 +15,7 @@
 #include "cli/session/session.h"
 #include "cli/terminal/messages.h"
 #include "providers/helm/tool/carried_numbers.h"
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "specs/load/load.h"
 #include "specs/versions/releases.h"
 

@@ -3,7 +3,7 @@
 function(tbx_embed target)
   set(files)
   foreach(pattern schemas/*.schema.json specs/catalogue/*.yaml specs/releases.yaml specs/talos/*.txt
-          examples/*/cluster.yaml providers/hyperv/scripts/*.ps1 providers/hyperv/scripts/switch/*.ps1
+          examples/*/cluster.yaml providers/hyperv/scripts/*.ps1
           engine/views/page/*.css engine/views/page/*.js docs/safety-rules.md)
     file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${pattern}")
     list(APPEND files ${found})

@@ -193,7 +193,7 @@ TEST(Tidy, FiresOnALibraryOutsideItsOnePlace) {
   const auto including = [](const std::string& path) { return "#include <" + path + ">\n"; };
   EXPECT_EQ(fired({{"engine/a.cpp", including("valijson/schema.hpp")}}), Lines{"engine/a.cpp:1 library-place"});
   EXPECT_EQ(fired({{"engine/a.cpp", including("boost/beast/http.hpp")}}), Lines{"engine/a.cpp:1 library-place"});
-  EXPECT_EQ(fired({{"providers/process/child_process.cpp", including("boost/process/v2.hpp")},
+  EXPECT_EQ(fired({{"providers/support/process/child_process.cpp", including("boost/process/v2.hpp")},
                    {"providers/a.cpp", including("boost/process/v2/process.hpp")}}),
             Lines{"providers/a.cpp:1 library-place"});
   EXPECT_EQ(fired({{"engine/a.cpp", including("CLI/CLI.hpp")}}), Lines{"engine/a.cpp:1 library-place"});

@@ -10,11 +10,11 @@
 #include "cli/session/cluster_folder.h"
 #include "cli/session/load_spec.h"
 #include "cli/session/session.h"
-#include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
 #include "cli/terminal/progress.h"
 #include "engine/rules/removal_rules.h"
 #include "engine/run/look.h"
+#include "providers/support/files/files.h"
 #include "specs/base/some_of.h"
 #include "specs/did_you_mean.h"
 

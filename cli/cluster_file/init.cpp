@@ -6,9 +6,9 @@
 #include <ostream>
 
 #include "cli/commands/commands.h"
-#include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
-#include "providers/powershell/local_powershell.h"
+#include "providers/support/files/files.h"
+#include "providers/support/powershell/local_powershell.h"
 #include "specs/did_you_mean.h"
 #include "specs/edit/pinned_versions.h"
 #include "specs/embedded.h"

@@ -16,7 +16,7 @@
 #include "engine/facts/ownership.h"
 #include "engine/run/look.h"
 #include "engine/saved/other_steps.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/secrets/unknown_secret.h"
 #include "specs/spec_json.h"
 

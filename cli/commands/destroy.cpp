@@ -13,7 +13,7 @@
 #include "engine/facts/clusters_on_host.h"
 #include "engine/facts/ownership.h"
 #include "engine/rules/host_rules.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 #include "specs/quantity.h"

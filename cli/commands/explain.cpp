@@ -13,7 +13,7 @@
 #include "engine/facts/open_versions.h"
 #include "engine/ops/op.h"
 #include "engine/rules/rule_names.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/base/assertion.h"
 #include "specs/base/json_text.h"
 #include "specs/did_you_mean.h"

@@ -10,11 +10,11 @@
 #include "cli/commands/commands.h"
 #include "cli/session/change.h"
 #include "cli/terminal/download_progress.h"
-#include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
 #include "cli/tools/fetch_tools.h"
-#include "providers/draft.h"
-#include "providers/local/own_tools.h"
+#include "providers/support/files/draft.h"
+#include "providers/support/files/files.h"
+#include "providers/support/tools/own_tools.h"
 #include "specs/load/load.h"
 
 namespace tbx {

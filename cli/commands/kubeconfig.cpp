@@ -13,7 +13,7 @@
 #include "cli/terminal/messages.h"
 #include "engine/facts/shell_words.h"
 #include "providers/access/users_kubeconfig.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 
 #ifdef _WIN32
 #include <windows.h>

@@ -12,8 +12,8 @@
 #include "engine/facts/clusters_on_host.h"
 #include "engine/run/look.h"
 #include "engine/saved/applied_spec.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/versions/versions.h"
 
 namespace tbx {

@@ -7,9 +7,9 @@
 #include "cli/plans/snapshot_file.h"
 #include "cli/session/folder_as_seen.h"
 #include "cli/session/session.h"
-#include "cli/terminal/files.h"
 #include "cli/terminal/messages.h"
 #include "engine/run/look.h"
+#include "providers/support/files/files.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -9,7 +9,6 @@
 #include "cli/reports/facts_age.h"
 #include "cli/reports/plan_output.h"
 #include "cli/session/folder_as_seen.h"
-#include "cli/session/host_times.h"
 #include "cli/session/last_applied.h"
 #include "cli/session/plan_warnings.h"
 #include "cli/session/session.h"
@@ -17,6 +16,7 @@
 #include "engine/facts/machine_paths.h"
 #include "engine/plan/impact_limit.h"
 #include "engine/views/status/status.h"
+#include "providers/store/host_times.h"
 #include "specs/load/load.h"
 #include "specs/load/other_files.h"
 

@@ -8,9 +8,9 @@
 #include "cli/reports/plan_output.h"
 #include "cli/session/change.h"
 #include "cli/session/folder_as_seen.h"
-#include "cli/session/host_times.h"
 #include "cli/terminal/messages.h"
 #include "engine/facts/ownership.h"
+#include "providers/store/host_times.h"
 
 namespace tbx {
 namespace {

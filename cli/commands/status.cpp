@@ -15,7 +15,6 @@
 #include "cli/session/folder_as_seen.h"
 #include "cli/session/last_applied.h"
 #include "cli/session/session.h"
-#include "cli/terminal/clock.h"
 #include "cli/terminal/interrupt.h"
 #include "cli/terminal/messages.h"
 #include "cli/terminal/renewed_text.h"
@@ -23,7 +22,8 @@
 #include "engine/facts/open_versions.h"
 #include "engine/run/look.h"
 #include "engine/views/status/overview_json.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
+#include "providers/support/process/clock.h"
 #include "specs/base/text_layout.h"
 #include "specs/base/time_text.h"
 

@@ -12,8 +12,8 @@
 #include "cli/terminal/messages.h"
 #include "cli/tools/fetch_tools.h"
 #include "engine/facts/open_versions.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/own_tools.h"
+#include "providers/store/credentials.h"
+#include "providers/support/tools/own_tools.h"
 
 namespace tbx {
 namespace {

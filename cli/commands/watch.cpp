@@ -17,7 +17,7 @@
 #include "cli/watch/watch_clock.h"
 #include "cli/watch/watch_pages.h"
 #include "cli/watch/watcher.h"
-#include "providers/access/text_server.h"
+#include "providers/support/http/text_server.h"
 #include "specs/base/text_layout.h"
 
 namespace tbx {

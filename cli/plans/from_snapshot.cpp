@@ -7,7 +7,7 @@
 #include "cli/session/cluster_folder.h"
 #include "cli/session/load_spec.h"
 #include "cli/terminal/messages.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/secrets/mask.h"
 #include "specs/secrets/unknown_secret.h"
 

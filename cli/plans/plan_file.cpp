@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "cli/terminal/files.h"
 #include "engine/facts/machine_paths.h"
+#include "providers/support/files/files.h"
 #include "specs/load/load.h"
 
 namespace tbx {

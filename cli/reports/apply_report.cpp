@@ -9,7 +9,7 @@
 #include "cli/session/folder_as_seen.h"
 #include "cli/session/session.h"
 #include "engine/facts/ownership.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/addons/ingress_way.h"
 #include "specs/base/text_layout.h"
 #include "specs/load/load.h"

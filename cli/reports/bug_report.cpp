@@ -8,9 +8,9 @@
 #include <fstream>
 #include <iterator>
 
+#include "cli/commands/doctor/pseudonyms.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/facts/observed_json.h"
-#include "providers/local/pseudonyms.h"
 #include "specs/addons/catalogue.h"
 #include "specs/base/json_writer.h"
 #include "specs/load/load.h"

@@ -8,7 +8,7 @@
 #include "cli/session/examine.h"
 #include "engine/facts/observed.h"
 #include "engine/views/doctor/render_findings.h"
-#include "providers/local/write_archive.h"
+#include "providers/support/files/write_archive.h"
 
 namespace tbx {
 

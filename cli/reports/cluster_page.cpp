@@ -1,10 +1,10 @@
 #include "cli/reports/cluster_page.h"
 
 #include "cli/reports/page_history.h"
-#include "cli/terminal/clock.h"
 #include "engine/facts/machine_paths.h"
 #include "engine/facts/open_versions.h"
 #include "engine/watch/since.h"
+#include "providers/support/process/clock.h"
 
 namespace tbx {
 namespace {

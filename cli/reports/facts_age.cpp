@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "cli/terminal/clock.h"
+#include "providers/support/process/clock.h"
 #include "specs/base/text_layout.h"
 #include "specs/base/time_text.h"
 

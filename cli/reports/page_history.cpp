@@ -1,8 +1,8 @@
 #include "cli/reports/page_history.h"
 
-#include "cli/session/run_journal.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/store/run_journal.h"
+#include "providers/support/files/private_file.h"
 
 namespace tbx {
 

@@ -6,8 +6,8 @@
 #include <map>
 #include <optional>
 
-#include "providers/local/own_tools.h"
-#include "providers/local/tool_version.h"
+#include "providers/support/tools/own_tools.h"
+#include "providers/support/tools/tool_version.h"
 #include "specs/base/json_writer.h"
 #include "specs/load/load.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/tools/needed_tools.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/base/described.h"
 #include "specs/base/text_layout.h"
 

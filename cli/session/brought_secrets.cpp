@@ -8,9 +8,9 @@
 #include "cli/session/folder_as_seen.h"
 #include "cli/session/load_spec.h"
 #include "cli/terminal/messages.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
 #include "providers/sim/systems/sim_credentials.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/load/load.h"
 #include "specs/text/document.h"
 

@@ -9,8 +9,8 @@
 #include "cli/session/earlier_rehearsals.h"
 #include "cli/session/folder_as_seen.h"
 #include "cli/terminal/messages.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

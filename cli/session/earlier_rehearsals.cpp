@@ -8,11 +8,11 @@
 
 #include "cli/session/folder_as_seen.h"
 #include "cli/terminal/messages.h"
-#include "providers/credentials/credentials.h"
-#include "providers/draft.h"
-#include "providers/local/private_file.h"
 #include "providers/sim/systems/sim_credentials.h"
 #include "providers/sim/world/world_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/draft.h"
+#include "providers/support/files/private_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -12,9 +12,9 @@
 #include "engine/run/look.h"
 #include "providers/access/hosts_file.h"
 #include "providers/hyperv/host_health.h"
-#include "providers/local/tool_version.h"
-#include "providers/powershell/host_connection.h"
-#include "providers/process/parallel.h"
+#include "providers/support/powershell/host_connection.h"
+#include "providers/support/process/parallel.h"
+#include "providers/support/tools/tool_version.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 #include "cli/session/folder_as_seen.h"
 #include "cli/terminal/messages.h"
 #include "engine/saved/applied_spec.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/addons/accepted_fields.h"
 
 namespace tbx {

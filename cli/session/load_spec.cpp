@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 
-#include "cli/terminal/clock.h"
 #include "cli/terminal/messages.h"
 #include "engine/ops/op.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/process/clock.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/base/time_text.h"
 #include "specs/secrets/unknown_secret.h"
 

@@ -11,7 +11,7 @@
 #include "engine/facts/clusters_on_host.h"
 #include "engine/facts/open_versions.h"
 #include "engine/run/look.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/base/described.h"
 #include "specs/base/text_layout.h"
 #include "specs/did_you_mean.h"

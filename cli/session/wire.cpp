@@ -8,10 +8,10 @@
 
 #include "cli/session/real_outside.h"
 #include "cli/terminal/interrupt.h"
-#include "providers/local/call_log.h"
 #include "providers/sim/sim_provider.h"
 #include "providers/sim/sim_runner.h"
 #include "providers/sim/world_lock.h"
+#include "providers/support/tools/call_log.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -12,8 +12,8 @@
 #include "cli/arguments/arguments.h"
 #include "engine/run/provider.h"
 #include "engine/run/runner.h"
-#include "providers/images/bundle.h"
-#include "providers/images/image_store.h"
+#include "providers/support/images/bundle.h"
+#include "providers/support/images/image_store.h"
 #include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 

@@ -14,7 +14,7 @@
 #endif
 
 #include "engine/run/exit_code.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 
 namespace tbx {
 namespace {

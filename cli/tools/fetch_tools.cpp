@@ -6,9 +6,9 @@
 
 #include "cli/terminal/download_progress.h"
 #include "cli/terminal/messages.h"
-#include "providers/downloads/install_tool.h"
-#include "providers/local/own_tools.h"
-#include "providers/local/tool_version.h"
+#include "providers/support/downloads/install_tool.h"
+#include "providers/support/tools/own_tools.h"
+#include "providers/support/tools/tool_version.h"
 
 namespace tbx {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "cli/terminal/terminal.h"
 #include "cli/tools/needed_tools.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 
 namespace tbx {
 

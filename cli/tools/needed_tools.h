@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/release_range.h"
+#include "providers/support/tools/release_range.h"
 #include "specs/cluster_spec.h"
 #include "specs/versions/versions.h"
 

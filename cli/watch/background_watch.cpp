@@ -14,10 +14,10 @@
 #include "cli/watch/git_branch.h"
 #include "cli/watch/scheduled_task.h"
 #include "cli/watch/user_unit.h"
-#include "providers/local/local_tools.h"
 #include "providers/messages/receiver.h"
-#include "providers/powershell/local_powershell.h"
-#include "providers/process/own_program.h"
+#include "providers/support/powershell/local_powershell.h"
+#include "providers/support/process/own_program.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/base/described.h"
 #include "specs/text/problem.h"
 

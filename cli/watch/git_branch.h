@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -1,8 +1,8 @@
 #include "cli/watch/last_watched.h"
 
 #include "cli/watch/watch_clock.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/base/time_text.h"
 
 namespace tbx {

@@ -4,8 +4,8 @@
 #include "cli/arguments/sim_arguments.h"
 #include "cli/terminal/terminal.h"
 #include "engine/watch/message.h"
-#include "providers/local/local_tools.h"
-#include "providers/powershell/local_powershell.h"
+#include "providers/support/powershell/local_powershell.h"
+#include "providers/support/tools/local_tools.h"
 
 namespace tbx {
 

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/process/windows_words.h"
+#include "providers/support/process/windows_words.h"
 #include "specs/base/xml_text.h"
 #include "specs/embedded.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/powershell.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "specs/base/error.h"
 
 namespace tbx {

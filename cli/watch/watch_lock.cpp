@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/own_tools.h"
 #include "providers/sim/world_lock.h"
+#include "providers/support/tools/own_tools.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "cli/arguments/sim_arguments.h"
-#include "providers/sim/world/shared_file.h"
+#include "providers/support/files/shared_file.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -15,9 +15,9 @@
 #include "cli/watch/watch_clock.h"
 #include "engine/plan/impact_limit.h"
 #include "engine/run/look.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/local_tools.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/addons/accepted_fields.h"
 #include "specs/spec_json.h"
 

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 
 #include "engine/ops/visit_ops.h"
-#include "providers/credentials/credentials.h"
-#include "providers/process/poll.h"
+#include "providers/store/credentials.h"
+#include "providers/support/process/poll.h"
 #include "specs/addons/ingress_way.h"
 #include "specs/base/find_sorted.h"
 

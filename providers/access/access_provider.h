@@ -8,7 +8,7 @@
 #include "engine/run/provider.h"
 #include "providers/access/hosts_blocks.h"
 #include "providers/access/hosts_file.h"
-#include "providers/access/http_probe.h"
+#include "providers/support/http/http_probe.h"
 
 namespace tbx {
 

@@ -15,7 +15,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "providers/process/child_process.h"
+#include "providers/support/process/child_process.h"
 #endif
 
 namespace tbx {

@@ -8,9 +8,9 @@
 
 #include "providers/access/file_handle.h"
 #include "providers/access/replace_file.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
-#include "providers/process/poll.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
+#include "providers/support/process/poll.h"
 #include "specs/load/load.h"
 
 namespace tbx {

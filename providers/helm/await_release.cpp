@@ -5,7 +5,7 @@
 #include "providers/helm/release_gates.h"
 #include "providers/helm/release_look.h"
 #include "providers/helm/release_work.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 
 namespace tbx {
 

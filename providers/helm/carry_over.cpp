@@ -6,7 +6,7 @@
 
 #include "providers/helm/tool/carried_numbers.h"
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/process/own_program.h"
+#include "providers/support/process/own_program.h"
 #include "specs/load/load.h"
 #include "specs/quantity.h"
 

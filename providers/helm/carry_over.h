@@ -6,7 +6,7 @@
 
 #include "providers/helm/release_work.h"
 #include "providers/helm/tool/carried_numbers.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/support/files/private_work_folder.h"
 
 namespace tbx {
 

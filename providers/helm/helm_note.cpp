@@ -1,8 +1,8 @@
 #include "providers/helm/helm_note.h"
 
-#include "providers/local/private_file.h"
-#include "providers/local/private_work_folder.h"
-#include "providers/process/process_number.h"
+#include "providers/support/files/private_file.h"
+#include "providers/support/files/private_work_folder.h"
+#include "providers/support/process/process_number.h"
 
 namespace tbx {
 

@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "engine/run/provider.h"
-#include "providers/credentials/credentials.h"
 #include "providers/helm/tool/chart_images.h"
 #include "providers/helm/tool/helm_command.h"
 #include "providers/helm/tool/release_record.h"
-#include "providers/kubectl/kubectl.h"
-#include "providers/local/tools.h"
+#include "providers/store/credentials.h"
+#include "providers/support/kubectl/kubectl.h"
+#include "providers/support/tools/tools.h"
 
 namespace tbx {
 

@@ -8,7 +8,7 @@
 
 #include "engine/facts/observed_kubernetes.h"
 #include "providers/helm/tool/release_record.h"
-#include "providers/kubectl/kubectl.h"
+#include "providers/support/kubectl/kubectl.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {

@@ -6,7 +6,7 @@
 
 #include "engine/run/provider.h"
 #include "providers/helm/tool/helm_command.h"
-#include "providers/kubectl/kubectl.h"
+#include "providers/support/kubectl/kubectl.h"
 
 namespace tbx {
 

@@ -8,13 +8,13 @@
 #include <fmt/ranges.h>
 
 #include "engine/facts/ownership.h"
-#include "providers/credentials/api_server.h"
-#include "providers/credentials/credentials.h"
 #include "providers/helm/live_objects.h"
 #include "providers/helm/ready_gates.h"
 #include "providers/helm/release_gates.h"
 #include "providers/helm/tool/chart_digest.h"
-#include "providers/process/parallel.h"
+#include "providers/store/api_server.h"
+#include "providers/store/credentials.h"
+#include "providers/support/process/parallel.h"
 #include "specs/base/json_text.h"
 #include "specs/secrets/mask.h"
 

@@ -8,7 +8,7 @@
 
 #include "engine/run/provider.h"
 #include "providers/helm/tool/release_record.h"
-#include "providers/kubectl/kubectl.h"
+#include "providers/support/kubectl/kubectl.h"
 
 namespace tbx {
 

@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 
 #include "engine/facts/ownership.h"
-#include "providers/credentials/api_server.h"
-#include "providers/credentials/credentials.h"
 #include "providers/helm/live_comparison.h"
 #include "providers/helm/live_objects.h"
 #include "providers/helm/release_look.h"
 #include "providers/helm/tool/rendered_objects.h"
+#include "providers/store/api_server.h"
+#include "providers/store/credentials.h"
 #include "specs/addons/pod_security.h"
 
 namespace tbx {

@@ -4,7 +4,7 @@
 
 #include "engine/facts/ownership.h"
 #include "providers/hyperv/perform.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 #include "specs/base/json_place.h"
 
 namespace tbx {

@@ -7,7 +7,7 @@
 #include "providers/hyperv/host_look.h"
 #include "providers/hyperv/host_scripts.h"
 #include "providers/hyperv/hyperv_failure.h"
-#include "providers/local/call_log.h"
+#include "providers/support/tools/call_log.h"
 #include "specs/base/json_place.h"
 #include "specs/load/load.h"
 

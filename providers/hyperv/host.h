@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/facts/observed_host.h"
-#include "providers/local/tools.h"
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/powershell.h"
+#include "providers/support/tools/tools.h"
 #include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 

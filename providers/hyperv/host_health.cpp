@@ -7,9 +7,9 @@
 
 #include "providers/hyperv/host_scripts.h"
 #include "providers/hyperv/mark_text.h"
-#include "providers/local/call_log.h"
-#include "providers/powershell/powershell_refusal.h"
-#include "providers/process/parallel.h"
+#include "providers/support/powershell/powershell_refusal.h"
+#include "providers/support/process/parallel.h"
+#include "providers/support/tools/call_log.h"
 #include "specs/base/json_place.h"
 #include "specs/names.h"
 #include "specs/quantity.h"

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/facts/health.h"
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/powershell.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

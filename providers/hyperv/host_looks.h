@@ -12,7 +12,7 @@
 
 #include "engine/run/provider.h"
 #include "providers/hyperv/host.h"
-#include "providers/node_address.h"
+#include "providers/support/network/node_address.h"
 
 namespace tbx {
 

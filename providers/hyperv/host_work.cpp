@@ -4,8 +4,8 @@
 #include <set>
 
 #include "engine/facts/ownership.h"
-#include "providers/credentials/credentials.h"
 #include "providers/hyperv/mark_text.h"
+#include "providers/store/credentials.h"
 #include "specs/base/json_place.h"
 
 namespace tbx {

@@ -6,10 +6,10 @@
 #include <string_view>
 
 #include "engine/run/provider.h"
-#include "providers/host_files.h"
 #include "providers/hyperv/host_looks.h"
 #include "providers/hyperv/image_makers.h"
 #include "providers/hyperv/shutdown_help.h"
+#include "providers/support/powershell/host_files.h"
 
 namespace tbx {
 

@@ -1,7 +1,7 @@
 // What a failed script means, by its own words and by Hyper-V's codes: texts of Windows are translated.
 #pragma once
 
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/powershell.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "engine/ops/visit_ops.h"
-#include "providers/credentials/credentials.h"
 #include "providers/hyperv/perform.h"
+#include "providers/store/credentials.h"
 #include "specs/base/json_place.h"
 
 namespace tbx {

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "engine/run/provider.h"
-#include "providers/host_files.h"
 #include "providers/hyperv/host_looks.h"
 #include "providers/hyperv/image_makers.h"
 #include "providers/hyperv/shutdown_help.h"
+#include "providers/support/powershell/host_files.h"
 
 namespace tbx {
 

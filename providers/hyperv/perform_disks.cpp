@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "providers/draft.h"
 #include "providers/hyperv/perform.h"
-#include "providers/process/poll.h"
-#include "providers/vhdx_places.h"
+#include "providers/support/disks/vhdx_places.h"
+#include "providers/support/files/draft.h"
+#include "providers/support/process/poll.h"
 #include "specs/base/json_place.h"
 #include "specs/load/load.h"
 #include "specs/quantity.h"

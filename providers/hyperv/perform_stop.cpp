@@ -5,7 +5,7 @@
 
 #include "engine/run/execute.h"
 #include "providers/hyperv/perform.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 #include "specs/base/json_place.h"
 #include "specs/base/text_layout.h"
 

@@ -9,7 +9,7 @@
 #include "engine/run/execute.h"
 #include "providers/hyperv/mark_text.h"
 #include "providers/hyperv/perform.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 
 namespace tbx {
 

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "engine/configs/host_names.h"
-#include "providers/credentials/credentials.h"
 #include "providers/kubernetes/objects.h"
-#include "providers/process/poll.h"
+#include "providers/store/credentials.h"
+#include "providers/support/process/poll.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -10,8 +10,8 @@
 
 #include "engine/ops/op.h"
 #include "engine/run/provider.h"
-#include "providers/credentials/api_server.h"
-#include "providers/kubectl/kubectl.h"
+#include "providers/store/api_server.h"
+#include "providers/support/kubectl/kubectl.h"
 
 namespace tbx {
 

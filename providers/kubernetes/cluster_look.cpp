@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "engine/configs/host_names.h"
-#include "providers/ingress_node.h"
+#include "providers/kubernetes/ingress_node.h"
 #include "providers/kubernetes/objects.h"
-#include "providers/process/parallel.h"
+#include "providers/support/process/parallel.h"
 #include "specs/addons/ingress_way.h"
 
 namespace tbx {

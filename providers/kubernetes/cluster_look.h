@@ -8,8 +8,8 @@
 
 #include "engine/facts/observed.h"
 #include "engine/run/provider.h"
-#include "providers/kubectl/kubectl.h"
 #include "providers/kubernetes/objects.h"
+#include "providers/support/kubectl/kubectl.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

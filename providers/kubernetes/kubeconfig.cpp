@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/credentials.h"
 #include "providers/kubernetes/talosctl_call.h"
+#include "providers/store/credentials.h"
 
 namespace tbx {
 

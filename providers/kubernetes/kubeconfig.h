@@ -1,8 +1,8 @@
 // A kubeconfig from Talos, for waiting until the API that it leads to answers.
 #pragma once
 
-#include "providers/credentials/api_server.h"
 #include "providers/kubernetes/action.h"
+#include "providers/store/api_server.h"
 
 namespace tbx {
 

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "engine/ops/visit_ops.h"
-#include "providers/credentials/api_server.h"
-#include "providers/credentials/credentials.h"
 #include "providers/kubernetes/perform.h"
+#include "providers/store/api_server.h"
+#include "providers/store/credentials.h"
 
 namespace tbx {
 

@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "engine/run/provider.h"
-#include "providers/credentials/talosconfig.h"
-#include "providers/kubectl/kubectl.h"
 #include "providers/kubernetes/cluster_look.h"
-#include "providers/local/tools.h"
+#include "providers/store/talosconfig.h"
+#include "providers/support/kubectl/kubectl.h"
+#include "providers/support/tools/tools.h"
 
 namespace tbx {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/facts/observed_kubernetes.h"
-#include "providers/kubectl/cluster_label.h"
+#include "providers/support/kubectl/cluster_label.h"
 #include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 

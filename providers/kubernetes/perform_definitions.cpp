@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include "engine/facts/ownership.h"
-#include "providers/chart_source.h"
 #include "providers/kubernetes/perform.h"
-#include "providers/local/redact.h"
+#include "providers/support/tools/redact.h"
+#include "specs/load/chart_source.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -9,7 +9,7 @@
 #include "providers/kubernetes/objects.h"
 #include "providers/kubernetes/perform.h"
 #include "providers/kubernetes/talosctl_call.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 #include "specs/versions/versions.h"
 
 namespace tbx {

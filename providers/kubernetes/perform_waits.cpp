@@ -7,11 +7,11 @@
 
 #include "engine/configs/host_names.h"
 #include "engine/facts/ownership.h"
-#include "providers/credentials/credentials.h"
 #include "providers/kubernetes/kubeconfig.h"
 #include "providers/kubernetes/objects.h"
 #include "providers/kubernetes/perform.h"
-#include "providers/process/poll.h"
+#include "providers/store/credentials.h"
+#include "providers/support/process/poll.h"
 
 namespace tbx {
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/kubectl/kubectl.h"
-#include "providers/local/redact.h"
+#include "providers/support/kubectl/kubectl.h"
+#include "providers/support/tools/redact.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "providers/credentials/api_server.h"
-#include "providers/local/tools.h"
+#include "providers/store/api_server.h"
+#include "providers/support/tools/tools.h"
 
 namespace tbx {
 

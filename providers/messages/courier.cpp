@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "specs/base/described_json.h"
 #include "specs/base/json_file.h"
 #include "specs/base/sha256.h"

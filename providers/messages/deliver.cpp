@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/redact.h"
 #include "providers/messages/render_message.h"
+#include "providers/support/tools/redact.h"
 #include "specs/base/sha256.h"
 #include "specs/base/text_layout.h"
 #include "specs/embedded.h"

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "engine/watch/message.h"
-#include "providers/local/tools.h"
 #include "providers/messages/receiver.h"
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/powershell.h"
+#include "providers/support/tools/tools.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "specs/base/base64.h"
 #include "specs/base/described_json.h"
 #include "specs/base/json_file.h"

@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "engine/run/provider.h"
-#include "providers/node_address.h"
 #include "providers/sim/faults.h"
 #include "providers/sim/systems/credential_store.h"
 #include "providers/sim/systems/perform.h"
 #include "providers/sim/world/world_file.h"
+#include "providers/support/network/node_address.h"
 
 namespace tbx::sim {
 

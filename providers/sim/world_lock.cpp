@@ -9,7 +9,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
-#include "providers/process/process_number.h"
+#include "providers/support/process/process_number.h"
 
 #ifdef _WIN32
 #include <windows.h>

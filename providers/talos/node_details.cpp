@@ -5,7 +5,7 @@
 #include <mutex>
 #include <set>
 
-#include "providers/process/parallel.h"
+#include "providers/support/process/parallel.h"
 #include "providers/talos/parse/parse_node.h"
 #include "providers/talos/talos_node.h"
 #include "providers/talos/tool/talosctl.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "providers/talos/etcd_state.h"
 #include "providers/talos/node_answer.h"
-#include "providers/talos/parse/etcd_state.h"
 
 namespace tbx {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "engine/facts/observed.h"
-#include "providers/node_address.h"
-#include "providers/process/tcp_probe.h"
+#include "providers/support/network/node_address.h"
+#include "providers/support/network/tcp_probe.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "providers/process/command_output.h"
-#include "providers/process/tcp_probe.h"
+#include "providers/support/network/tcp_probe.h"
+#include "providers/support/process/command_output.h"
 
 namespace tbx {
 

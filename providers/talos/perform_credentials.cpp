@@ -5,10 +5,10 @@
 
 #include "engine/facts/own_switch.h"
 #include "engine/facts/ownership.h"
-#include "providers/credentials/credentials.h"
-#include "providers/credentials/talosconfig.h"
-#include "providers/local/private_file.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/store/credentials.h"
+#include "providers/store/talosconfig.h"
+#include "providers/support/files/private_file.h"
+#include "providers/support/files/private_work_folder.h"
 #include "providers/talos/perform.h"
 #include "specs/load/load.h"
 

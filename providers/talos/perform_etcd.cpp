@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "engine/facts/ownership.h"
-#include "providers/credentials/credentials.h"
-#include "providers/credentials/snapshots.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/store/credentials.h"
+#include "providers/store/snapshots.h"
+#include "providers/support/files/private_work_folder.h"
 #include "providers/talos/parse/parse_etcd.h"
 #include "providers/talos/perform.h"
 #include "specs/load/load.h"

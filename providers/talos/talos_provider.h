@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "engine/run/provider.h"
-#include "providers/credentials/credentials.h"
-#include "providers/credentials/talosconfig.h"
-#include "providers/local/tools.h"
+#include "providers/store/credentials.h"
+#include "providers/store/talosconfig.h"
+#include "providers/support/tools/tools.h"
 #include "providers/talos/images_of_node.h"
 #include "providers/talos/tool/client_version.h"
 #include "providers/talos/tool/machine_configs.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "engine/run/provider.h"
-#include "providers/process/poll.h"
+#include "providers/support/process/poll.h"
 #include "providers/talos/images_of_node.h"
 #include "providers/talos/node_reach.h"
 #include "providers/talos/tool/machine_configs.h"

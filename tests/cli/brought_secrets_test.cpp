@@ -2,7 +2,7 @@
 #include <filesystem>
 #include <map>
 
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "tests/support/command_line.h"
 #include "tests/support/places.h"
 

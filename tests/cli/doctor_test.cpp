@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/fakes/stand_in_host.h"

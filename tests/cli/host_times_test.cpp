@@ -1,5 +1,5 @@
 // What a host took before makes the next estimate.
-#include "cli/session/host_times.h"
+#include "providers/store/host_times.h"
 
 #include "tests/support/command_line.h"
 #include "tests/support/worlds/small_plans.h"

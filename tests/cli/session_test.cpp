@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "providers/local/call_log.h"
+#include "providers/support/tools/call_log.h"
 #include "specs/secrets/kept_secrets.h"
 #include "tests/support/command_line.h"
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "cli/arguments/command_table.h"
-#include "providers/credentials/snapshots.h"
+#include "providers/store/snapshots.h"
 #include "tests/support/command_line.h"
 #include "tests/support/places.h"
 #include "tests/support/texts/with_slashes.h"

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/versions/versions.h"
 #include "tests/support/fakes/downloads/boot_images.h"
 #include "tests/support/lab/lab.h"

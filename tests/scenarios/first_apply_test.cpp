@@ -1,8 +1,8 @@
 // From an empty world to a cluster that answers, through whole commands.
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
 #include "providers/sim/world/world_file.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/lab/lab.h"
 #include "tests/support/only_cluster.h"

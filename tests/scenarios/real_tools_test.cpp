@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 #include "providers/helm/tool/release_record.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/fakes/http_server.h"
 #include "tests/support/lab/lab.h"
 #include "tests/support/lab/living_cluster.h"

@@ -2,7 +2,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "providers/access/http_probe.h"
+#include "providers/support/http/http_probe.h"
 #include "specs/embedded.h"
 #include "tests/support/lab/lab.h"
 #include "tests/support/lab/outside.h"

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/edit/kubeconfig_entries.h"
 #include "specs/edit/kubeconfig_text.h"
 #include "specs/text/encoding.h"

@@ -4,7 +4,7 @@
 $ErrorActionPreference = 'Stop'
 $root = Split-Path -Parent (Split-Path -Parent $PSScriptRoot)
 # Those that run on a user's host. Of the others only the syntax is checked, since they bring their own commands.
-$real = @(Get-ChildItem -Path "$root/providers/hyperv/scripts/*.ps1", "$root/providers/hyperv/scripts/switch/*.ps1",
+$real = @(Get-ChildItem -Path "$root/providers/hyperv/scripts/*.ps1",
   "$root/scripts/try_on_windows.ps1")
 $others = @(Get-ChildItem -Path "$root/tests/hyperv_host", "$root/tests/windows", "$root/scripts/windows" -Recurse -File |
     Where-Object { $_.Extension -in '.ps1', '.psm1' })

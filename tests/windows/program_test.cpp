@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/fakes/downloads/boot_images.h"

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include "cli/session/cluster_folder.h"
-#include "cli/session/run_journal.h"
 #include "cli/watch/commit_file.h"
 #include "engine/views/page/html.h"
 #include "engine/views/page/page_frame.h"
 #include "engine/views/page/run_page.h"
+#include "providers/store/run_journal.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -10,8 +10,8 @@
 #include <string>
 #include <thread>
 
-#include "providers/kubectl/post_to_service.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/kubectl/post_to_service.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/base/error.h"
 #include "specs/cluster_spec.h"
 

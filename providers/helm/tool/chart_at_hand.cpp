@@ -2,13 +2,13 @@
 
 #include <fmt/format.h>
 
-#include "providers/chart_source.h"
-#include "providers/credentials/credentials.h"
-#include "providers/draft.h"
 #include "providers/helm/tool/chart_digest.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/draft.h"
+#include "providers/support/files/private_work_folder.h"
 #include "specs/addons/chart_reference.h"
 #include "specs/base/sha256.h"
+#include "specs/load/chart_source.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "providers/chart_source.h"
 #include "specs/addons/chart_reference.h"
 #include "specs/base/sha256.h"
+#include "specs/load/chart_source.h"
 #include "specs/load/load.h"
 #include "specs/text/line_ends.h"
 

@@ -5,7 +5,7 @@
 
 #include "providers/helm/tool/chart_at_hand.h"
 #include "providers/helm/tool/rendered_objects.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/support/files/private_work_folder.h"
 #include "specs/base/json_as_yaml.h"
 #include "specs/load/load.h"
 

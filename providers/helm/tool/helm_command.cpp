@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/api_server.h"
-#include "providers/credentials/credentials.h"
 #include "providers/helm/tool/chart_digest.h"
 #include "providers/helm/tool/release_record.h"
-#include "providers/kubectl/kubectl.h"
+#include "providers/store/api_server.h"
+#include "providers/store/credentials.h"
+#include "providers/support/kubectl/kubectl.h"
 #include "specs/load/load.h"
 
 namespace tbx {

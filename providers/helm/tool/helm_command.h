@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "providers/helm/tool/helm_failure.h"
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx {

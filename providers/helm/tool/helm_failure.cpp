@@ -10,8 +10,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/kubectl/kubernetes_failure.h"
-#include "providers/local/redact.h"
+#include "providers/support/kubectl/kubernetes_failure.h"
+#include "providers/support/tools/redact.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {

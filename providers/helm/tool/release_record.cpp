@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/gunzip.h"
-#include "providers/local/write_archive.h"
+#include "providers/support/files/gunzip.h"
+#include "providers/support/files/write_archive.h"
 #include "specs/base/base64.h"
 #include "specs/base/json_place.h"
 

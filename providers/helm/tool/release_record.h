@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "providers/kubectl/cluster_label.h"
+#include "providers/support/kubectl/cluster_label.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/snapshots.h"
-#include "providers/local/private_file.h"
 #include "providers/sim/systems/sim_credentials.h"
+#include "providers/store/snapshots.h"
+#include "providers/support/files/private_file.h"
 
 namespace tbx::sim {
 

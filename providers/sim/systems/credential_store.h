@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/base/error.h"
 
 namespace tbx::sim {

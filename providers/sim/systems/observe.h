@@ -8,8 +8,8 @@
 
 #include "engine/facts/observed.h"
 #include "engine/run/provider.h"
-#include "providers/credentials/credentials.h"
 #include "providers/sim/world/live_world.h"
+#include "providers/store/credentials.h"
 #include "specs/cluster_spec.h"
 
 namespace tbx::sim {

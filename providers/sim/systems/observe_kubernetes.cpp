@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "providers/sim/systems/observe.h"
-#include "providers/sim/world/script_charts.h"
+#include "providers/sim/systems/script_charts.h"
 #include "providers/sim/world/state.h"
 
 namespace tbx::sim {

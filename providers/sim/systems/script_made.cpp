@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "engine/configs/generated_config.h"
-#include "providers/credentials/credentials.h"
 #include "providers/sim/systems/script_remains.h"
 #include "providers/sim/systems/sim_credentials.h"
 #include "providers/sim/world/rules.h"
+#include "providers/store/credentials.h"
 #include "specs/base/json_text.h"
 #include "specs/versions/versions.h"
 

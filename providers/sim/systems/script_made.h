@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/adopt/found_cluster.h"
+#include "providers/sim/systems/script_charts.h"
 #include "providers/sim/world/live_world.h"
-#include "providers/sim/world/script_charts.h"
 #include "specs/base/error.h"
 
 namespace tbx::sim {

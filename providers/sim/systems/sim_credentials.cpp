@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "engine/adopt/adoption.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 #include "specs/base/base64.h"
 #include "specs/load/load.h"
 

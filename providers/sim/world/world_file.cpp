@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/private_file.h"
 #include "providers/sim/world/world_json.h"
+#include "providers/support/files/private_file.h"
 
 namespace tbx::sim {
 

@@ -6,7 +6,7 @@
 #include <functional>
 
 #include "providers/sim/world/live_world.h"
-#include "providers/sim/world/shared_file.h"
+#include "providers/support/files/shared_file.h"
 #include "specs/base/error.h"
 
 namespace tbx::sim {

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "engine/adopt/own_settings.h"
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_work_folder.h"
-#include "providers/process/parallel.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_work_folder.h"
+#include "providers/support/process/parallel.h"
 #include "providers/talos/node_answer.h"
 #include "providers/talos/node_details.h"
 #include "providers/talos/parse/parse_machine_config.h"

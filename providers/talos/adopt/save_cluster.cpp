@@ -6,10 +6,10 @@
 #include <fmt/format.h>
 
 #include "engine/adopt/adoption.h"
-#include "providers/credentials/credentials.h"
-#include "providers/credentials/talosconfig.h"
-#include "providers/local/private_file.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/store/credentials.h"
+#include "providers/store/talosconfig.h"
+#include "providers/support/files/private_file.h"
+#include "providers/support/files/private_work_folder.h"
 #include "providers/talos/parse/parse_machine_config.h"
 #include "providers/talos/tool/talosctl.h"
 #include "specs/load/load.h"

@@ -5,7 +5,7 @@
 #include <stop_token>
 
 #include "engine/adopt/found_cluster.h"
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 
 namespace tbx {
 

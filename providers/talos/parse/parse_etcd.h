@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "engine/facts/observed_host.h"
-#include "providers/process/command_output.h"
+#include "providers/support/process/command_output.h"
 #include "specs/base/error.h"
 
 namespace tbx {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/plan/plan.h"
-#include "providers/local/release_range.h"
+#include "providers/support/tools/release_range.h"
 #include "providers/talos/tool/talosctl.h"
 #include "specs/base/error.h"
 

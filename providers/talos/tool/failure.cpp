@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "providers/local/redact.h"
+#include "providers/support/tools/redact.h"
 #include "specs/ip.h"
 
 namespace tbx {

@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_work_folder.h"
 #include "providers/talos/parse/parse_machine_config.h"
 #include "specs/base/json_as_yaml.h"
 #include "specs/base/json_place.h"

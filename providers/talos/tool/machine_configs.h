@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/configs/config_patches.h"
-#include "providers/local/private_work_folder.h"
+#include "providers/support/files/private_work_folder.h"
 #include "providers/talos/tool/talosctl.h"
 #include "specs/cluster_spec.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "providers/talos/tool/failure.h"
 
 namespace tbx {

@@ -1,6 +1,6 @@
 // tbx fetch on a host, and its bundle on another one.
 #include "engine/plan/plan.h"
-#include "providers/local/own_tools.h"
+#include "providers/support/tools/own_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/stand_in_host.h"
 #include "tests/support/worlds/converged_world.h"

@@ -2,7 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/tools/fetch_tools.h"
-#include "providers/process/child_process.h"
+#include "providers/support/process/child_process.h"
 #include "specs/schema/schema_check.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"

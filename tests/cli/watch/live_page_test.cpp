@@ -1,7 +1,7 @@
 // What the address of `tbx watch` shows while somebody applies, and afterwards.
 #include "cli/watch/shown/live_page.h"
 
-#include "providers/process/process_number.h"
+#include "providers/support/process/process_number.h"
 #include "tests/support/command_line.h"
 
 namespace tbx::test {

@@ -7,7 +7,7 @@
 #include "cli/watch/background_watch.h"
 #include "cli/watch/scheduled_task.h"
 #include "cli/watch/user_unit.h"
-#include "providers/powershell/local_powershell.h"
+#include "providers/support/powershell/local_powershell.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/stand_in_host.h"
 

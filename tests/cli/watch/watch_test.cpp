@@ -8,8 +8,8 @@
 #include <set>
 
 #include "cli/watch/watcher.h"
-#include "providers/local/local_tools.h"
-#include "providers/process/process_number.h"
+#include "providers/support/process/process_number.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/places.h"
 

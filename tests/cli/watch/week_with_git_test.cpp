@@ -7,7 +7,7 @@
 #include <yaml-cpp/yaml.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/places.h"
 #include "tests/support/texts/text_of.h"

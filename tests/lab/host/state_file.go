@@ -198,7 +198,7 @@ func (h *StateFile) disk(path string) (identifier string, size int64) {
 	return "", 0
 }
 
-// realDisk reads a virtual disk as tbx writes it, at the places that providers/vhdx_places.h names. A disk that is only
+// realDisk reads a virtual disk as tbx writes it, at the places that providers/support/disks/vhdx_places.h names. A disk that is only
 // pretended has no identifier there.
 func realDisk(path string) (identifier string, size int64) {
 	file, err := os.Open(path)

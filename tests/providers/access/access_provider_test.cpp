@@ -7,8 +7,8 @@
 #include <fstream>
 #include <thread>
 
-#include "providers/credentials/credentials.h"
 #include "providers/sim/systems/sim_credentials.h"
+#include "providers/store/credentials.h"
 #include "tests/support/fakes/http_server.h"
 #include "tests/support/fakes/noted_waits.h"
 #include "tests/support/lab/sim_lab.h"

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "specs/load/load.h"
 #include "tests/support/command_line.h"
 

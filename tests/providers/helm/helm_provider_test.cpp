@@ -11,8 +11,8 @@
 #include <thread>
 
 #include "engine/facts/ownership.h"
-#include "providers/credentials/api_server.h"
-#include "providers/local/private_file.h"
+#include "providers/store/api_server.h"
+#include "providers/support/files/private_file.h"
 #include "specs/base/sha256.h"
 #include "tests/support/fakes/helm_stage.h"
 

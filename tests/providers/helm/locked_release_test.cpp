@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "providers/helm/helm_note.h"
-#include "providers/process/process_number.h"
+#include "providers/support/process/process_number.h"
 #include "tests/support/fakes/helm_stage.h"
 
 namespace tbx {

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "providers/local/gunzip.h"
-#include "providers/local/write_archive.h"
+#include "providers/support/files/gunzip.h"
+#include "providers/support/files/write_archive.h"
 #include "tests/support/fakes/downloads/packed_release.h"
 #include "tests/support/worlds/recorded.h"
 

@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/base/json_as_yaml.h"
 #include "specs/text/document.h"
 #include "tests/support/environment_variable.h"

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "providers/hyperv/mark_text.h"
-#include "providers/vhdx_places.h"
+#include "providers/support/disks/vhdx_places.h"
 #include "specs/quantity.h"
 #include "tests/support/fakes/downloads/boot_images.h"
 #include "tests/support/fakes/traced_scripts.h"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "providers/powershell/local_powershell.h"
-#include "providers/process/child_process.h"
+#include "providers/support/powershell/local_powershell.h"
+#include "providers/support/process/child_process.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/fakes/stand_in_host.h"
 

@@ -5,7 +5,7 @@
 #include <fstream>
 
 #include "providers/hyperv/host_scripts.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/embedded.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/stand_in_host.h"

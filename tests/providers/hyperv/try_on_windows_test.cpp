@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/versions/versions.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"

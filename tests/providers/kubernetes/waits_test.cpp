@@ -1,7 +1,7 @@
 // Waits and drains: what is told while it is not so, and how they end.
 #include <gtest/gtest.h>
 
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "tests/support/fakes/kubernetes_stage.h"
 #include "tests/support/worlds/recorded.h"
 

@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
 #include "providers/messages/render_message.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/fakes/http_server.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "tests/support/lab/sim_lab.h"
 
 namespace tbx {

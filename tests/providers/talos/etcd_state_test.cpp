@@ -1,5 +1,5 @@
 // etcd's state, put together from what the control planes print.
-#include "providers/talos/parse/etcd_state.h"
+#include "providers/talos/etcd_state.h"
 
 #include <gtest/gtest.h>
 

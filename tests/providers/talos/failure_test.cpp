@@ -5,7 +5,7 @@
 
 #include <ostream>
 
-#include "providers/local/redact.h"
+#include "providers/support/tools/redact.h"
 #include "tests/support/worlds/recorded.h"
 
 namespace tbx {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "engine/adopt/adoption.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/credentials.h"
 #include "providers/talos/adopt/foreign_clusters.h"
 #include "providers/talos/adopt/save_cluster.h"
 #include "tests/support/fakes/talos/fake_talos_stage.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "tests/support/fakes/talos/fake_talos_stage.h"
 #include "tests/support/worlds/converged_world.h"
 #include "tests/support/worlds/recorded.h"

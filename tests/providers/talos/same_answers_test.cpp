@@ -8,7 +8,7 @@
 #include <sstream>
 #include <tuple>
 
-#include "providers/talos/parse/etcd_state.h"
+#include "providers/talos/etcd_state.h"
 #include "providers/talos/talos_node.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/talos/fake_talos_stage.h"

@@ -2,7 +2,7 @@
 #include <cstdlib>
 #include <set>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/lab/hosted_cluster.h"
 #include "tests/support/places.h"

@@ -2,7 +2,7 @@
 #include <set>
 
 #include "providers/hyperv/host_scripts.h"
-#include "providers/powershell/powershell_envelope.h"
+#include "providers/support/powershell/powershell_envelope.h"
 #include "specs/embedded.h"
 #include "tests/support/lab/hosted_cluster.h"
 

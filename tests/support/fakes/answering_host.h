@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "providers/host_files.h"
-#include "providers/powershell/powershell.h"
+#include "providers/support/powershell/host_files.h"
+#include "providers/support/powershell/powershell.h"
 
 namespace tbx::test {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "tests/support/fakes/downloads/packed_release.h"
 
 namespace tbx::test {

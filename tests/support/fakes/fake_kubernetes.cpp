@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "providers/credentials/api_server.h"
-#include "providers/credentials/credentials.h"
+#include "providers/store/api_server.h"
+#include "providers/store/credentials.h"
 #include "tests/support/worlds/converged_world.h"
 
 namespace tbx::test {

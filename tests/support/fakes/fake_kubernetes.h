@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "engine/facts/observed.h"
-#include "providers/credentials/api_server.h"
-#include "providers/local/tools.h"
+#include "providers/store/api_server.h"
+#include "providers/support/tools/tools.h"
 #include "specs/cluster_spec.h"
 #include "tests/support/fakes/open_port.h"
 

@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "providers/powershell/powershell_envelope.h"
+#include "providers/support/powershell/powershell_envelope.h"
 
 namespace tbx::test {
 

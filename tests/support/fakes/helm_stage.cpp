@@ -1,8 +1,8 @@
 #include "tests/support/fakes/helm_stage.h"
 
-#include "providers/credentials/credentials.h"
-#include "providers/local/private_file.h"
 #include "providers/sim/systems/sim_credentials.h"
+#include "providers/store/credentials.h"
+#include "providers/support/files/private_file.h"
 
 namespace tbx::test {
 

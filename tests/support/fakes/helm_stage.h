@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "providers/credentials/api_server.h"
 #include "providers/helm/helm_provider.h"
+#include "providers/store/api_server.h"
 #include "tests/support/fakes/fake_helm.h"
 #include "tests/support/fakes/noted_waits.h"
 #include "tests/support/fakes/open_port.h"

@@ -11,8 +11,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "providers/local/local_tools.h"
-#include "providers/powershell/powershell_envelope.h"
+#include "providers/support/powershell/powershell_envelope.h"
+#include "providers/support/tools/local_tools.h"
 
 namespace tbx::test {
 

@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "providers/powershell/local_powershell.h"
+#include "providers/support/powershell/local_powershell.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/stand_in_host.h"
 

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/lab/background_program.h"
 #include "tests/support/lab/lab_calls.h"
 #include "tests/support/lab/lab_charts.h"

@@ -10,7 +10,7 @@
 
 #include "engine/configs/config_changes.h"
 #include "engine/configs/config_patches.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "providers/talos/parse/parse_machine_config.h"
 #include "specs/secrets/mask.h"
 #include "tests/support/environment_variable.h"

@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/texts/text_of.h"
 
 namespace tbx::test {

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/places.h"
 
 namespace tbx::test {

@@ -1,5 +1,5 @@
-#include "tests/support/lab/whole_stack.h"
 #include "tests/support/fakes/downloads/boot_images.h"
+#include "tests/support/lab/whole_stack.h"
 
 #include <cstdlib>
 #include <filesystem>
@@ -8,8 +8,8 @@
 #include <fmt/format.h>
 
 #include "providers/access/hosts_file.h"
-#include "providers/access/http_probe.h"
-#include "providers/local/local_tools.h"
+#include "providers/support/http/http_probe.h"
+#include "providers/support/tools/local_tools.h"
 #include "specs/versions/versions.h"
 #include "tests/support/lab/lab.h"
 #include "tests/support/lab/lab_charts.h"

@@ -32,8 +32,8 @@ struct Library {
 const std::array<Library, 6>& libraries() {
   static const std::array<Library, 6> all{
       Library{"valijson/", {"specs/"}, true},
-      Library{"boost/beast/", {"providers/access/http_probe.cpp", "providers/access/text_server.cpp"}, false},
-      Library{"boost/process/", {"providers/process/child_process.cpp", "tests/"}, false},
+      Library{"boost/beast/", {"providers/support/http/http_probe.cpp", "providers/support/http/text_server.cpp"}, false},
+      Library{"boost/process/", {"providers/support/process/child_process.cpp", "tests/"}, false},
       Library{"CLI/", {"cli/"}, true},
       Library{"spdlog/", {"providers/"}, true},
       Library{"yaml-cpp/", {"specs/", "providers/talos/", "tests/"}, false},

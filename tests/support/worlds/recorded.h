@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "providers/process/command_output.h"
+#include "providers/support/process/command_output.h"
 
 namespace tbx {
 

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <map>
 
-#include "providers/talos/parse/etcd_state.h"
+#include "providers/talos/etcd_state.h"
 #include "providers/talos/parse/parse_machine_config.h"
 #include "providers/talos/parse/parse_node.h"
 #include "providers/talos/talos_node.h"

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "providers/downloads/vhdx_writer.h"
+#include "providers/support/disks/vhdx_writer.h"
 
 namespace tbx::test {
 

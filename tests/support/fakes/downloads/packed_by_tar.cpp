@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "providers/local/local_tools.h"
+#include "providers/support/tools/local_tools.h"
 #include "tests/support/lab/sim_lab.h"
 
 namespace tbx::test {

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/local/write_archive.h"
+#include "providers/support/files/write_archive.h"
 #include "specs/base/base64.h"
 
 namespace tbx::test {

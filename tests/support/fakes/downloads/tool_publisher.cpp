@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "providers/downloads/tool_source.h"
+#include "providers/support/downloads/tool_source.h"
 #include "specs/base/sha256.h"
 #include "tests/support/fakes/downloads/packed_by_tar.h"
 

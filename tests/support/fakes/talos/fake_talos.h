@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 #include "tests/support/fakes/open_port.h"
 #include "tests/support/fakes/talos/fake_talos_call.h"
 

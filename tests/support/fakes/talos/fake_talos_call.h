@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "providers/local/tools.h"
+#include "providers/support/tools/tools.h"
 
 namespace tbx::test {
 

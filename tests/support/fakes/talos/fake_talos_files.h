@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <string>
 
-#include "providers/process/command_output.h"
+#include "providers/support/process/command_output.h"
 #include "tests/support/fakes/talos/fake_talos_call.h"
 
 namespace tbx::test {

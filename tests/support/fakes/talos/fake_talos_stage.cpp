@@ -9,7 +9,7 @@
 
 #include "engine/configs/config_patches.h"
 #include "engine/facts/ownership.h"
-#include "providers/local/private_file.h"
+#include "providers/support/files/private_file.h"
 #include "tests/support/fakes/noted_waits.h"
 #include "tests/support/fakes/talos/fake_talos_files.h"
 #include "tests/support/worlds/converged_world.h"
