@@ -91,7 +91,7 @@ TEST(Tidy, FiresOnAnIncludeAgainstTheDirection) {
   EXPECT_EQ(fired({{"engine/a.cpp", including("providers/sim/world/world.h")}}),
             Lines{"engine/a.cpp:2 include-direction"});
   EXPECT_EQ(fired({{"engine/a.cpp", including("providers/command.h")}}), Lines{"engine/a.cpp:2 include-direction"});
-  EXPECT_EQ(fired({{"providers/sim/a.cpp", including("cli/session/wire.h")}}),
+  EXPECT_EQ(fired({{"providers/sim/a.cpp", including("cli/wiring/wire.h")}}),
             Lines{"providers/sim/a.cpp:2 include-direction"});
   EXPECT_EQ(fired({{"providers/sim/a.cpp", including("providers/talos/parse.h")}}),
             Lines{"providers/sim/a.cpp:2 include-direction"});

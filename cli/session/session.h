@@ -9,8 +9,8 @@
 #include <string>
 
 #include "cli/session/load_spec.h"
-#include "cli/session/wire.h"
 #include "cli/terminal/terminal.h"
+#include "cli/wiring/wire.h"
 #include "engine/run/converge.h"
 #include "specs/load/load.h"
 

@@ -1,0 +1,47 @@
+// The branch that `tbx watch --branch` follows: its newest commit with a file that can be used.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/arguments/watch_arguments.h"
+#include "cli/commands/watch/git_branch.h"
+#include "engine/watch/watch_step.h"
+#include "specs/load/load.h"
+
+namespace tbx {
+
+/// The cluster file as it counts now.
+struct WantedFile {
+  std::unique_ptr<SecretKeeper> secrets = std::make_unique<SecretKeeper>();  ///< of all files that were read for it
+  LoadedSpec loaded = {};                                                    ///< `spec` is there
+  std::string version = {};                                                  ///< the commit, or the digest of the file
+  std::string title = {};      ///< "commit 1a2b3c4d (cert-manager 1.22.0)"
+  bool may_be_applied = true;  ///< false: the file can't be used now, and this is what was last applied
+};
+
+class FollowedBranch {
+ public:
+  /// `folder`: where the files of its commits are kept.
+  FollowedBranch(GitBranch git, std::filesystem::path folder) : git_(std::move(git)), folder_(std::move(folder)) {}
+
+  /// Fetches. Notes in the state what has to be told: a file with mistakes, of another cluster or gone, a history that
+  /// was rewritten, a remote that has not answered for a day. Empty: no commit has a file that can be used.
+  std::optional<WantedFile> newest(const WatchArguments& arguments, WatchState& state, const WatchTime& time) const;
+
+ private:
+  void fetch(WatchState& state, const WatchTime& time) const;
+  void note_silence(const Error& error, WatchState& state, const WatchTime& time) const;
+  LoadedSpec load(const std::string& commit, const WatchArguments& arguments, const std::string& cluster,
+                  const SecretKeeper& keeper) const;
+  WantedFile wanted(const std::string& commit, LoadedSpec loaded, std::unique_ptr<SecretKeeper> secrets) const;
+  void remove_others(const std::string& commit) const;
+
+  GitBranch git_;
+  std::filesystem::path folder_;
+};
+
+}  // namespace tbx

@@ -1,0 +1,84 @@
+// One step of `tbx watch`: look, judge, tell, and apply what may be applied unasked.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "cli/arguments/watch_arguments.h"
+#include "cli/commands/watch/followed_branch.h"
+#include "cli/commands/watch/watch_lock.h"
+#include "cli/session/session.h"
+#include "cli/terminal/terminal.h"
+#include "engine/run/exit_code.h"
+#include "engine/watch/judge.h"
+#include "engine/watch/message.h"
+#include "engine/watch/metrics.h"
+#include "engine/watch/watch_state.h"
+
+namespace tbx {
+
+/// Sends a message to people. After an error it is sent again with the next step, with the same ID.
+using Deliver = std::function<Status(const Message&)>;
+
+/// What a step has seen, for those who look on.
+struct WatchedCluster {
+  ClusterSpec wanted;  ///< masked
+  const Observed& found;
+  const ComparedPlan& compared;  ///< from these two, without paths of this computer
+  const WatchState& state;
+  WatchFigures figures;   ///< durations and counts; the rest is in `state`
+  std::string arguments;  ///< by which every command finds the same cluster
+};
+using Show = std::function<void(const WatchedCluster&)>;
+
+/// Keeps its state in the file watch.json of the cluster's folder alone, so that it goes on wherever it was killed.
+class Watcher {
+ public:
+  /// The first two outlive it. `show`: may be empty.
+  Watcher(const WatchArguments& arguments, const Streams& streams, Deliver deliver, Show show = {})
+      : arguments_(arguments), streams_(streams), deliver_(std::move(deliver)), show_(std::move(show)) {}
+
+  /// done; failed, after saying why, where not even a look was possible; interrupted during an apply.
+  ExitCode step();
+
+ private:
+  /// What one look found, and what follows from it.
+  struct Judged {
+    Session session;
+    Observed found;
+    bool may_change = false;  ///< nobody else works on the cluster, and its nodes are not just starting
+    WaitingChanges changes = {};
+    ComparedPlan compared = {};  ///< the one plan of this look
+  };
+
+  std::optional<std::string> cluster_name();
+  bool load_state(const std::string& cluster);
+  bool take_lock(const std::string& cluster);
+  bool save_state();
+  void deliver_all();
+  std::optional<WantedFile> wanted_file(const WatchTime& time);
+  std::optional<WantedFile> local_file();
+  std::optional<WantedFile> last_applied() const;
+  std::optional<Judged> look(WantedFile file, const LocalTime& time);
+  bool is_held(const Session& session) const;
+  std::optional<ExitCode> change_unasked(Judged& judged, const LocalTime& time);
+  ExitCode apply(Judged& judged);
+  void push(const Judged& judged, const LocalTime& time);
+  WatchTime watch_time_of(const LocalTime& time) const;
+  std::string shown_arguments() const;
+
+  const WatchArguments& arguments_;
+  const Streams& streams_;
+  Deliver deliver_;
+  Show show_;
+  WatchFigures figures_;
+  std::optional<GitBranch> git_;
+  std::optional<WatchLock> lock_;
+  std::filesystem::path folder_;  ///< of the cluster's files
+  WatchState state_;
+  std::string saved_;  ///< the state as it is in the file
+};
+
+}  // namespace tbx
