@@ -27,7 +27,7 @@ include(libraries)
 include(targets)
 include(embed)
 
-# What is included where: specs <- engine <- providers <- cli (tests/tidy_test.cpp holds it).
+# What is included where: specs <- engine <- providers <- cli (tests/tidy/tidy_test.cpp holds it).
 set_source_files_properties(specs/versions/version.cpp PROPERTIES
   SKIP_PRECOMPILE_HEADERS ON COMPILE_DEFINITIONS "TBX_VERSION=\"${PROJECT_VERSION}\"")
 tbx_library(specs fast specs specs/*)

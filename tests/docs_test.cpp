@@ -127,7 +127,7 @@ TEST(Docs, QuoteOnlyMessagesThatTheProgramHas) {
       if (!is_of_talos) quotes.push_back(quote);
     }
   }
-  for (const auto& row : rows_of_table(root / "tests/scenarios/host/host_failures.md")) {
+  for (const auto& row : rows_of_table(root / "tests/host/scenarios/host_failures.md")) {
     const bool has_a_story = !row.at(1).empty();
     if (has_a_story) quotes.push_back(row.at(5));
   }

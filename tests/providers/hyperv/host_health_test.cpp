@@ -1,4 +1,4 @@
-// What the host's answers say of its health; the script itself runs in tests/scenarios/doctor_troubles_test.cpp.
+// What the host's answers say of its health; the script itself runs in tests/host/scenarios/doctor_troubles_test.cpp.
 #include "providers/hyperv/host_health.h"
 
 #include <gtest/gtest.h>

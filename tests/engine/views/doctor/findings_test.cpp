@@ -1,4 +1,4 @@
-// What is judged, and how it is told; each trouble of a host stands in tests/scenarios/doctor_troubles_test.cpp.
+// What is judged, and how it is told; each trouble of a host stands in tests/host/scenarios/doctor_troubles_test.cpp.
 #include <gtest/gtest.h>
 
 #include <fstream>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <regex>
 
-#include "tests/support/tidy/tidy_rules.h"
+#include "tests/tidy/tidy_rules.h"
 
 namespace tbx::tidy {
 namespace {

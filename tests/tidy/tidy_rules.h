@@ -1,4 +1,4 @@
-// The law of the source tree, as pure functions over text: tests/tidy_test.cpp applies it to the real tree and to
+// The law of the source tree, as pure functions over text: tests/tidy/tidy_test.cpp applies it to the real tree and to
 // planted faults.
 #pragma once
 

@@ -10,7 +10,7 @@
 
 #include "tests/support/places.h"
 #include "tests/support/texts/text_of.h"
-#include "tests/support/tidy/tidy_rules.h"
+#include "tests/tidy/tidy_rules.h"
 
 namespace tbx::tidy {
 namespace {
@@ -56,7 +56,7 @@ using Lines = std::vector<std::string>;
 
 TEST(Tidy, TheSourceTreeKeepsTheLaw) {
   const auto tree = real_tree();
-  EXPECT_TRUE(tree.contains("tests/tidy_test.cpp"));
+  EXPECT_TRUE(tree.contains("tests/tidy/tidy_test.cpp"));
   for (const auto& violation : check_tree(tree)) ADD_FAILURE() << to_string(violation);
 }
 

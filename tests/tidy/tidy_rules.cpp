@@ -1,5 +1,5 @@
 // The rules themselves; what a function is, is found in tidy_functions.cpp.
-#include "tests/support/tidy/tidy_rules.h"
+#include "tests/tidy/tidy_rules.h"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <regex>
 #include <set>
 
-#include "tests/support/tidy/tidy_rooms.h"
+#include "tests/tidy/tidy_rooms.h"
 
 namespace tbx::tidy {
 namespace {

@@ -1,4 +1,4 @@
-#include "tests/support/tidy/tidy_rooms.h"
+#include "tests/tidy/tidy_rooms.h"
 
 #include <algorithm>
 #include <array>
