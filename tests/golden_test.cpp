@@ -14,7 +14,7 @@
 
 #include "engine/facts/observed_json.h"
 #include "engine/plan/graph.h"
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_dot.h"
 #include "engine/views/plan/render_markdown.h"

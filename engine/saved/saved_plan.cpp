@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "engine/facts/machine_paths.h"
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/saved/stored_spec.h"
 #include "specs/base/described_json.h"
 #include "specs/base/json_file.h"

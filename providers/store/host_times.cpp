@@ -4,7 +4,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "providers/support/tools/own_tools.h"
 
 namespace tbx {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/plan/plan.h"
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_markdown.h"
 #include "engine/views/plan/render_text.h"

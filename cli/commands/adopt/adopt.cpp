@@ -19,7 +19,7 @@
 #include "engine/plan/impact_limit.h"
 #include "engine/run/look.h"
 #include "providers/store/credentials.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "providers/support/files/private_file.h"
 #include "specs/base/text_layout.h"
 #include "specs/load/load.h"

@@ -22,7 +22,7 @@
 #include "engine/plan/schedule.h"
 #include "engine/views/status/status.h"
 #include "providers/store/host_times.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "specs/did_you_mean.h"
 #include "specs/text/problem.h"
 

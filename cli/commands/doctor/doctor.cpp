@@ -14,7 +14,7 @@
 #include "cli/terminal/messages.h"
 #include "engine/plan/plan.h"
 #include "engine/views/doctor/render_findings.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "providers/support/process/clock.h"
 #include "providers/support/tools/call_log.h"
 #include "specs/base/described.h"

@@ -13,7 +13,7 @@
 #include "cli/terminal/messages.h"
 #include "cli/wiring/fetch_tools.h"
 #include "providers/support/files/draft.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "providers/support/tools/own_tools.h"
 #include "specs/load/load.h"
 

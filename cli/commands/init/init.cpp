@@ -7,7 +7,7 @@
 
 #include "cli/commands/commands.h"
 #include "cli/terminal/messages.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "providers/support/powershell/local_powershell.h"
 #include "specs/did_you_mean.h"
 #include "specs/edit/pinned_versions.h"

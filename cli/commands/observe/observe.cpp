@@ -9,7 +9,7 @@
 #include "cli/session/session.h"
 #include "cli/terminal/messages.h"
 #include "engine/run/look.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "engine/facts/machine_paths.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

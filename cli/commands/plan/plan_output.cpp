@@ -9,7 +9,7 @@
 #include "cli/commands/plan/plan_comment.h"
 #include "cli/commands/status/cluster_page.h"
 #include "engine/plan/graph.h"
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_dot.h"
 #include "engine/views/plan/render_text.h"

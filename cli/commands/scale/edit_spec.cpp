@@ -14,7 +14,7 @@
 #include "cli/terminal/progress.h"
 #include "engine/rules/removal_rules.h"
 #include "engine/run/look.h"
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "specs/base/some_of.h"
 #include "specs/did_you_mean.h"
 

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 #include "specs/load/load.h"
 
 namespace tbx {

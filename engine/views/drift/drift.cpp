@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/views/drift/drift_groups.h"
 #include "engine/views/plan/plan_outline.h"
 #include "engine/views/plan/render_totals.h"

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/facts/observed_json.h"
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 #include "engine/rules/policy.h"
 #include "tests/support/property.h"
 #include "tests/support/texts/plan_words.h"

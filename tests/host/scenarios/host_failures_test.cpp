@@ -14,7 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const std::string table_file = source_root() + "/tests/scenarios/host/host_failures.md";
+const std::string table_file = source_root() + "/tests/host/scenarios/host_failures.md";
 
 struct Mishap {
   std::string number;  ///< of the list that the table was made from; empty: ours

@@ -1,5 +1,5 @@
 // The plan as the contract's JSON document.
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

@@ -1,4 +1,4 @@
-#include "engine/plan/render_json.h"
+#include "engine/plan/plan_json.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,5 @@
 // Writes beside the file first, then renames.
-#include "providers/support/files/files.h"
+#include "providers/support/files/output_file.h"
 
 #include <fmt/format.h>
 
