@@ -13,7 +13,6 @@
 #include <nlohmann/json.hpp>
 
 #include "engine/facts/observed_json.h"
-#include "engine/plan/graph.h"
 #include "engine/plan/plan_json.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_dot.h"
@@ -60,7 +59,7 @@ using Documents = std::map<std::string, std::string>;
 
 Documents documents_of(const Plan& plan, const PlanDigests& digests, int control_planes) {
   const double seconds = simulated_makespan(plan);
-  const auto chain = longest_chain(plan.actions.size(), plan.dependencies, estimated_seconds(plan));
+  const auto chain = plan.graph.longest_chain(estimated_seconds(plan));
   const auto text = [&](int width) {
     return plan_to_text(plan, {.style = {.width = width},
                                .estimate_seconds = seconds,

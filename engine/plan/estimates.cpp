@@ -117,14 +117,13 @@ std::vector<double> estimated_seconds(const Plan& plan, const HostTimes& times) 
   std::vector<double> seconds(plan.actions.size());
   std::vector<double> done_at(plan.actions.size());
   const bool has_images = has_images_at_hand(plan);
-  auto edge = plan.dependencies.begin();
   for (ActionId id = 0; id < seconds.size(); ++id) {
     const Op& op = plan.actions[id].op;
     double starts_at = 0;
     PodsStart pods;
-    for (; edge != plan.dependencies.end() && edge->after == id; ++edge) {
-      starts_at = std::max(starts_at, done_at[edge->before]);
-      pods.note(plan.actions[edge->before].op, done_at[edge->before]);
+    for (const ActionId earlier : plan.graph.before(id)) {
+      starts_at = std::max(starts_at, done_at[earlier]);
+      pods.note(plan.actions[earlier].op, done_at[earlier]);
     }
     const auto before = times.seconds.empty() ? times.seconds.end() : times.seconds.find(remembered_as(op, has_images));
     if (before != times.seconds.end()) {

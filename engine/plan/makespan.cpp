@@ -15,7 +15,7 @@ double makespan_lower_bound(const Plan& plan) {
   std::vector<double> seconds = estimated_seconds(plan);
   for (const ActionId blocked : plan.blocked) seconds[blocked] = 0;
   double bound = 0;
-  for (const double path : longest_remaining_path(plan.actions.size(), plan.dependencies, seconds)) {
+  for (const double path : plan.graph.longest_paths(seconds)) {
     bound = std::max(bound, path);
   }
   std::vector<double> of_kind(std::variant_size_v<AnyOp>, 0);

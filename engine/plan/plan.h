@@ -2,7 +2,6 @@
 // functions on it.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <map>
 #include <string>
@@ -13,10 +12,11 @@
 #include "engine/facts/observed.h"
 #include "engine/ops/op.h"
 #include "engine/ops/purpose.h"
+#include "specs/base/dag.h"
 
 namespace tbx {
 
-using ActionId = std::uint32_t;  ///< an index into Plan::actions
+using ActionId = Vertex;  ///< an index into Plan::actions
 
 /// What the user notices, mildest first.
 enum class Impact { none, in_place, restart, disruptive, data_loss };
@@ -39,12 +39,6 @@ Verb verb_of(const Action& action);
 
 /// What describe(op) says, without the target, for a line below a heading that names it: "create disk (20Gi)".
 std::string title_without_target(const Op& op);
-
-struct Dependency {
-  ActionId before;
-  ActionId after;
-  auto operator<=>(const Dependency&) const = default;
-};
 
 /// Wanted, but a safety rule said no. What would follow from it is in the plan and waits for it in vain.
 struct Refused {
@@ -71,9 +65,9 @@ struct AcceptedDifference {
 
 struct Plan {
   std::string cluster;
-  Purpose purpose = Purpose::converge;   ///< `sleep` also where a cluster is asleep, whatever was asked for
-  std::vector<Action> actions;           ///< in an order that respects the dependencies
-  std::vector<Dependency> dependencies;  ///< sorted by after, then before; acyclic: asserted when it is made
+  Purpose purpose = Purpose::converge;  ///< `sleep` also where a cluster is asleep, whatever was asked for
+  std::vector<Action> actions;          ///< in an order that respects the dependencies
+  Dag graph;                            ///< which action waits for which; it has one vertex for each action
   std::vector<Refused> refused;
   std::vector<Unknown> unknown;
   std::vector<ActionId> blocked;                  ///< sorted; actions that depend on a refused one and are not started

@@ -3,11 +3,9 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
-#include <limits>
 #include <string_view>
 #include <unordered_map>
 
-#include "engine/plan/graph.h"
 #include "engine/rules/rule_names.h"
 #include "specs/base/assertion.h"
 
@@ -47,11 +45,9 @@ void renumber(PlanTrace* trace, const std::vector<ActionId>& new_id) {
 }
 
 std::string text_of(const Cycle& cycle, const std::deque<Action>& actions) {
-  std::vector<std::string> names;
-  for (const Action& action : actions) {
-    names.push_back(id_of(action.op));
-  }
-  return to_string(cycle, names);
+  std::string text;
+  for (const ActionId action : cycle.path) text += (text.empty() ? "" : " after ") + id_of(actions[action].op);
+  return text;
 }
 
 bool foresees_something(const Draft& draft) { return draft.etcd != nullptr || draft.talos != nullptr; }
@@ -65,11 +61,6 @@ ForeseenFacts facts_of(const Draft& draft) {
     facts.talos = *draft.talos;
   }
   return facts;
-}
-
-void sort_by_waiting_action(std::vector<Dependency>& edges) {
-  constexpr int bits = std::numeric_limits<ActionId>::digits;
-  std::ranges::sort(edges, {}, [](const Dependency& edge) { return std::uint64_t{edge.after} << bits | edge.before; });
 }
 
 }  // namespace
@@ -143,50 +134,24 @@ void PlanBuilder::unknown(System system, std::string reason) {
 }
 
 Plan PlanBuilder::finish() && {
-  sort_by_waiting_action(edges_);
-  auto repeated = std::ranges::unique(edges_);
-  edges_.erase(repeated.begin(), repeated.end());
-  auto order = run_order(actions_.size(), edges_);
-  if (const auto* cycle = std::get_if<Cycle>(&order)) {
-    TBX_ASSERT(cycle == nullptr,
-               ("the actions of the plan wait for one another in a circle: " + text_of(*cycle, actions_)).c_str());
-  }
+  const auto graph = Dag::from(actions_.size(), std::move(edges_));
+  TBX_ASSERT(graph.has_value(),
+             ("the actions of the plan wait for one another in a circle: " + text_of(graph.error(), actions_)).c_str());
 
-  const auto& ids = std::get<std::vector<ActionId>>(order);
-  std::vector<ActionId> new_id(ids.size());
-  plan_.actions.reserve(ids.size());
-  for (ActionId old : ids) {
+  const std::vector<ActionId> order = graph->order();
+  std::vector<ActionId> new_id(order.size());
+  std::vector<ActionId> waiting_in_vain;
+  plan_.actions.reserve(order.size());
+  for (const ActionId old : order) {
     new_id[old] = static_cast<ActionId>(plan_.actions.size());
+    if (waits_for_refused_[old]) waiting_in_vain.push_back(new_id[old]);
     plan_.actions.push_back(std::move(actions_[old]));
   }
   renumber(trace_, new_id);
   count_turns(plan_.actions);
-  std::vector<bool> waits(ids.size());
-  for (std::size_t old = 0; old < ids.size(); ++old) {
-    waits[new_id[old]] = waits_for_refused_[old];
-  }
-  waits_for_refused_ = std::move(waits);
-  plan_.dependencies = std::move(edges_);
-  for (Dependency& edge : plan_.dependencies) {
-    edge = {new_id[edge.before], new_id[edge.after]};
-  }
-  sort_by_waiting_action(plan_.dependencies);
-  mark_blocked();
+  plan_.graph = graph->renumbered(order);
+  plan_.blocked = plan_.graph.descendants(waiting_in_vain);
   return std::move(plan_);
-}
-
-/// Actions stand in order and dependencies are sorted by the waiting one, so one pass carries it all the way down.
-void PlanBuilder::mark_blocked() {
-  for (const Dependency& edge : plan_.dependencies) {
-    if (waits_for_refused_[edge.before]) {
-      waits_for_refused_[edge.after] = true;
-    }
-  }
-  for (ActionId id = 0; id < waits_for_refused_.size(); ++id) {
-    if (waits_for_refused_[id]) {
-      plan_.blocked.push_back(id);
-    }
-  }
 }
 
 }  // namespace tbx

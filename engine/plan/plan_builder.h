@@ -68,8 +68,6 @@ class PlanBuilder {
     ActionId action = 0;
   };
 
-  void mark_blocked();
-
   const ClusterSpec& wanted_;
   const Observed& found_;
   Plan plan_;

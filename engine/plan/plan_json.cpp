@@ -53,12 +53,10 @@ std::string_view word_of(Verb verb) {
   return "wait";
 }
 
-using DependencyIterator = std::vector<Dependency>::const_iterator;
-
 class ActionWriter {
  public:
   ActionWriter(const Plan& plan, const Timeline* shown)
-      : plan_(plan), shown_(shown), seconds_(estimated_seconds(plan)), next_(plan.dependencies.begin()) {
+      : plan_(plan), shown_(shown), seconds_(estimated_seconds(plan)) {
     if (shown == nullptr) return;
     is_on_chain_.resize(plan.actions.size());
     for (const ActionId id : shown->chain) is_on_chain_[id] = true;
@@ -87,13 +85,11 @@ class ActionWriter {
   }
 
  private:
-  /// Dependencies are sorted by what waits, and actions come in order: one walk over both.
-  void append_after(std::string& out, ActionId id) {
-    while (next_ != plan_.dependencies.end() && next_->after < id) ++next_;
+  void append_after(std::string& out, ActionId id) const {
     out += '[';
-    for (; next_ != plan_.dependencies.end() && next_->after == id; ++next_) {
+    for (const ActionId earlier : plan_.graph.before(id)) {
       separate(out, ", ");
-      append_id(out, plan_.actions[next_->before]);
+      append_id(out, plan_.actions[earlier]);
     }
     out += ']';
   }
@@ -112,7 +108,6 @@ class ActionWriter {
   const Timeline* shown_;
   std::vector<bool> is_on_chain_;
   std::vector<double> seconds_;
-  DependencyIterator next_;
 };
 
 void append_actions(std::string& out, const Plan& plan, const Timeline* shown) {

@@ -16,31 +16,13 @@ Schedule::Schedule(const Plan& plan, int parallel)
       parallel_(static_cast<std::size_t>(std::max(parallel, 0))),
       states_(plan.actions.size(), State::waiting),
       waiting_on_(plan.actions.size(), 0),
-      remaining_seconds_(longest_remaining_path(plan.actions.size(), plan.dependencies, estimated_seconds(plan))),
-      dependants_(plan.actions.size(), plan.dependencies) {
-  for (const ActionId after : dependants_.all()) ++waiting_on_[after];
-  block();
+      remaining_seconds_(plan.graph.longest_paths(estimated_seconds(plan))) {
+  for (const ActionId action : plan.graph.descendants(plan.blocked)) states_[action] = State::blocked;
   for (ActionId action = 0; action < states_.size(); ++action) {
+    waiting_on_[action] = plan.graph.before(action).size();
     if (std::ranges::find(kinds_, kind_of(action)) == kinds_.end()) kinds_.push_back(kind_of(action));
     if (states_[action] == State::waiting && waiting_on_[action] == 0) {
       make_ready(action);
-    }
-  }
-}
-
-void Schedule::block() {
-  std::vector<ActionId> open = plan_.blocked;
-  for (ActionId action : open) {
-    states_[action] = State::blocked;
-  }
-  while (!open.empty()) {
-    ActionId action = open.back();
-    open.pop_back();
-    for (ActionId after : dependants_.of(action)) {
-      if (states_[after] != State::blocked) {
-        states_[after] = State::blocked;
-        open.push_back(after);
-      }
     }
   }
 }
@@ -100,7 +82,7 @@ void Schedule::resume(ActionId paused) {
 void Schedule::succeed(ActionId running) {
   TBX_ASSERT(states_[running] == State::running, "an action that does not run was reported as done");
   leave(running, State::finished);
-  for (ActionId after : dependants_.of(running)) {
+  for (ActionId after : plan_.graph.after(running)) {
     if (--waiting_on_[after] == 0 && states_[after] == State::waiting) {
       make_ready(after);
     }
@@ -112,19 +94,11 @@ std::vector<Skipped> Schedule::fail(ActionId started) {
              "an action that was not started was reported as failed");
   leave(started, State::finished);
   std::vector<Skipped> skipped;
-  std::vector<ActionId> open{started};
-  while (!open.empty()) {
-    ActionId action = open.back();
-    open.pop_back();
-    for (ActionId after : dependants_.of(action)) {
-      if (states_[after] == State::waiting) {
-        states_[after] = State::skipped;
-        skipped.push_back({after, started});
-        open.push_back(after);
-      }
-    }
+  for (const ActionId action : plan_.graph.descendants({started})) {
+    if (states_[action] != State::waiting) continue;
+    states_[action] = State::skipped;
+    skipped.push_back({action, started});
   }
-  std::ranges::sort(skipped, {}, &Skipped::action);
   return skipped;
 }
 

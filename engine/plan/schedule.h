@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/plan/graph.h"
+#include "engine/plan/plan.h"
 
 namespace tbx {
 
@@ -20,11 +20,11 @@ struct Skipped {
 };
 
 /// Hands out the actions of a plan: longest remaining path first, ties by plan order. Blocked ones, and what depends on
-/// them, are never handed out. Each call costs O(log n), and O(1) for each dependency it frees or skips.
+/// them, are never handed out. Each call costs O(log n), and O(1) for each dependency it frees; fail() costs O(n).
 class Schedule {
  public:
   /// `parallel`: actions of all systems that run at once; 0: only the limits of systems and kinds hold.
-  /// Pre: `plan` outlives the schedule and has no cycle.
+  /// Pre: `plan` outlives the schedule.
   explicit Schedule(const Plan& plan, int parallel = 0);
 
   /// The next action that may start now; it counts as running. Empty: nothing has room, is ready, or may start.
@@ -58,7 +58,6 @@ class Schedule {
 
   static constexpr std::size_t kind_count = std::variant_size_v<AnyOp>;
 
-  void block();
   void make_ready(ActionId action);
   void leave(ActionId action, State state);
   bool has_room(std::size_t kind) const;
@@ -68,9 +67,8 @@ class Schedule {
   std::size_t parallel_;
   bool is_stopping_ = false;
   std::vector<State> states_;
-  std::vector<std::uint32_t> waiting_on_;
+  std::vector<std::size_t> waiting_on_;
   std::vector<double> remaining_seconds_;
-  Dependants dependants_;
   std::vector<std::size_t> kinds_;  ///< the kinds of action that occur in the plan
   std::array<std::priority_queue<Ready>, kind_count> ready_;
   std::array<int, kind_count> running_of_kind_{};

@@ -24,12 +24,9 @@ Json error_json(const Error& error) {
 Json steps_json(const Plan& plan, const HostTimes& times) {
   const Timeline timeline = timeline_of(plan, 0, times);
   Json steps = Json::array();
-  auto next = plan.dependencies.begin();
   for (ActionId action = 0; action < plan.actions.size(); ++action) {
     Json after = Json::array();
-    for (; next != plan.dependencies.end() && next->after == action; ++next) {
-      after.push_back(id_of(plan.actions[next->before]));
-    }
+    for (const ActionId earlier : plan.graph.before(action)) after.push_back(id_of(plan.actions[earlier]));
     Json step{{"id", id_of(plan.actions[action])},
               {"title", describe(plan.actions[action].op)},
               {"after", std::move(after)},

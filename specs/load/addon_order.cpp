@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "specs/base/dag.h"
 #include "specs/did_you_mean.h"
 #include "specs/load/addon_wish.h"
 
@@ -47,43 +48,28 @@ void add_written_order(Loading& loading, AddonWish& wish, const std::vector<std:
   }
 }
 
-/// The way from an addon back to itself; empty where there is none.
-bool find_cycle(const Order& order, const std::string& name, std::vector<std::string>& path,
-                std::set<std::string>& done) {
-  const auto on_path = std::ranges::find(path, name);
-  if (on_path != path.end()) {
-    path.erase(path.begin(), on_path);
-    path.push_back(name);
-    return true;
-  }
-  if (done.contains(name)) return false;
-  path.push_back(name);
-  const auto before = order.find(name);
-  if (before != order.end()) {
-    for (const std::string& other : before->second) {
-      if (find_cycle(order, other, path, done)) return true;
-    }
-  }
-  path.pop_back();
-  done.insert(name);
-  return false;
-}
-
 void report_cycle(Loading& loading, const std::vector<AddonWish>& wishes, const Order& order) {
-  std::set<std::string> done;
-  for (const AddonWish& wish : wishes) {
-    std::vector<std::string> path;
-    if (!find_cycle(order, wish.addon.name, path, done)) continue;
-    // The catalogue alone has no circle, so one of these was closed by an `after` of the user's.
-    for (const AddonWish& closing : wishes) {
-      const Field after = member(closing.field, "after");
-      if (!after || std::ranges::count(path, closing.addon.name) == 0) continue;
-      complain(loading, after.path,
-               fmt::format(
-                   "these addons wait for one another in a circle: {}. Remove one of these entries from the key after",
-                   fmt::join(path, " after ")));
-      return;
-    }
+  const std::vector<std::string> names = names_of(wishes);
+  const auto vertex_of = [&](const std::string& name) {
+    return static_cast<Vertex>(std::ranges::find(names, name) - names.begin());
+  };
+  std::vector<Dependency> edges;
+  for (const auto& [name, before] : order) {
+    for (const std::string& other : before) edges.push_back({vertex_of(other), vertex_of(name)});
+  }
+  const auto graph = Dag::from(names.size(), std::move(edges));
+  if (graph) return;
+  std::vector<std::string> path;
+  for (const Vertex vertex : graph.error().path) path.push_back(names[vertex]);
+  // The catalogue alone has no circle, so an `after` of the user's closed this one.
+  for (const AddonWish& closing : wishes) {
+    const Field after = member(closing.field, "after");
+    if (!after || std::ranges::count(path, closing.addon.name) == 0) continue;
+    complain(
+        loading, after.path,
+        fmt::format("these addons wait for one another in a circle: {}. Remove one of these entries from the key after",
+                    fmt::join(path, " after ")));
+    return;
   }
 }
 

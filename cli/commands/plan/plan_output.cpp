@@ -8,7 +8,6 @@
 #include "cli/commands/observe/facts_age.h"
 #include "cli/commands/plan/plan_comment.h"
 #include "cli/commands/status/cluster_page.h"
-#include "engine/plan/graph.h"
 #include "engine/plan/plan_json.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_dot.h"
@@ -19,9 +18,7 @@
 namespace tbx {
 namespace {
 
-std::vector<ActionId> chain_of(const Plan& plan) {
-  return longest_chain(plan.actions.size(), plan.dependencies, estimated_seconds(plan));
-}
+std::vector<ActionId> chain_of(const Plan& plan) { return plan.graph.longest_chain(estimated_seconds(plan)); }
 
 std::string plan_as_text(const PlanView& view) { return plan_text(view.plan, view.wanted, view.streams, view.times); }
 

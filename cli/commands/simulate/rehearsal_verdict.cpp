@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "engine/plan/graph.h"
 #include "engine/plan/schedule.h"
 #include "engine/views/plan/render_totals.h"
 
@@ -81,7 +80,7 @@ std::string rounds_text(const std::vector<RehearsedRun>& records) {
 std::string chain_of(const Plan& plan, const TextStyle& style) {
   if (plan.actions.empty()) return "none, because there was nothing to do";
   const std::vector<double> seconds = estimated_seconds(plan);
-  const std::vector<ActionId> chain = longest_chain(plan.actions.size(), plan.dependencies, seconds);
+  const std::vector<ActionId> chain = plan.graph.longest_chain(seconds);
   double total = 0;
   for (const ActionId action : chain) total += seconds[action];
   return fmt::format("{} of {}, {}: {}", counted(chain.size(), "step"), counted(plan.actions.size(), "action"),

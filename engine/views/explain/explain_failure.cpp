@@ -15,7 +15,8 @@ namespace {
 constexpr std::size_t most_dependants = 3;
 
 std::string skipped_text(const Plan& plan, ActionId id) {
-  const std::vector<ActionId> dependants = all_dependants(plan, id);
+  std::vector<ActionId> dependants = plan.graph.descendants({id});
+  std::erase(dependants, id);
   if (dependants.empty()) return "nothing: no other action waits for this one";
   std::vector<std::string> ids;
   for (const ActionId each : dependants) ids.push_back(id_of(plan.actions[each]));

@@ -31,7 +31,4 @@ std::vector<ExplainedLine> attempts_at(const Op& op, const ClusterSpec& wanted, 
 /// What happens if the action fails for good. Everything that waits for it is skipped.
 std::vector<ExplainedLine> failure_of(const Plan& plan, ActionId id, const ClusterSpec& wanted);
 
-/// All actions that wait for it, directly or not, in plan order.
-std::vector<ActionId> all_dependants(const Plan& plan, ActionId id);
-
 }  // namespace tbx

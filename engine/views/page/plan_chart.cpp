@@ -145,12 +145,7 @@ class Chart {
     return out;
   }
 
-  std::string ids_before(ActionId id) const {
-    const auto range = std::ranges::equal_range(plan_.dependencies, id, {}, &Dependency::after);
-    std::vector<ActionId> before;
-    for (const Dependency& each : range) before.push_back(each.before);
-    return fmt::format("{}", fmt::join(before, " "));
-  }
+  std::string ids_before(ActionId id) const { return fmt::format("{}", fmt::join(plan_.graph.before(id), " ")); }
 
   std::string render_band(const Lane& lane) const {
     std::size_t kind = 0;

@@ -95,9 +95,8 @@ class OutlineBuilder {
   /// Whether a node of the section has to wait until something else is ready.
   bool waits_for_others(const std::vector<StepGroup>& groups) const {
     return std::ranges::any_of(groups, [&](const StepGroup& group) {
-      const auto edges = std::ranges::equal_range(plan_.dependencies, group.actions.front(), {}, &Dependency::after);
-      return group.is_node && std::ranges::any_of(edges, [&](const Dependency& edge) {
-               return traits_of(plan_.actions[edge.before].op).verb == Verb::wait;
+      return group.is_node && std::ranges::any_of(plan_.graph.before(group.actions.front()), [&](ActionId earlier) {
+               return traits_of(plan_.actions[earlier].op).verb == Verb::wait;
              });
     });
   }

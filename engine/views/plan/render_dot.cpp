@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/plan/graph.h"
 #include "engine/views/plan/plan_outline.h"
 #include "engine/views/plan/render_text.h"
 #include "specs/base/described.h"
@@ -156,16 +155,12 @@ class DotText {
 
   /// Edges of the longest chain are always drawn, even if other edges imply them.
   void append_edges() {
-    std::vector<Dependency> edges = without_implied(plan_.actions.size(), plan_.dependencies);
-    for (const Dependency& edge : plan_.dependencies) {
-      if (is_on_chain(edge)) edges.push_back(edge);
-    }
-    const auto order = [](const Dependency& left, const Dependency& right) {
-      return left.after != right.after ? left.after < right.after : left.before < right.before;
-    };
-    std::sort(edges.begin(), edges.end(), order);
-    edges.erase(std::unique(edges.begin(), edges.end()), edges.end());
-    for (const Dependency& edge : edges) {
+    const std::vector<Dependency> needed = plan_.graph.without_implied();
+    auto next_needed = needed.begin();
+    for (const Dependency& edge : plan_.graph.edges()) {
+      const bool is_needed = next_needed != needed.end() && *next_needed == edge;
+      if (is_needed) ++next_needed;
+      if (!is_needed && !is_on_chain(edge)) continue;
       out_ += fmt::format("  {} -> {}{}\n", dot_string(id_of(plan_.actions[edge.before])),
                           dot_string(id_of(plan_.actions[edge.after])),
                           is_on_chain(edge) ? " [penwidth=3, weight=10]" : "");

@@ -39,9 +39,8 @@ StepGroup one_of(const Plan& plan, const Alike& alike) {
 
 /// Whether it is only touched when the other is off etcd's list: what is left of that one may still be going on.
 bool waits_for_leave(const Plan& plan, const StepGroup& before, const StepGroup& group) {
-  const auto edges = std::ranges::equal_range(plan.dependencies, group.actions.front(), {}, &Dependency::after);
-  return std::ranges::any_of(edges, [&](const Dependency& edge) {
-    const Op& op = plan.actions[edge.before].op;
+  return std::ranges::any_of(plan.graph.before(group.actions.front()), [&](ActionId earlier) {
+    const Op& op = plan.actions[earlier].op;
     const bool leaves = std::holds_alternative<LeaveEtcd>(op) || std::holds_alternative<RemoveEtcdMember>(op);
     return leaves && target_of(op) == before.target;
   });

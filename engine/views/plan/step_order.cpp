@@ -58,15 +58,13 @@ class Rows {
   void walk() {
     begins_after_.resize(end_ - begin_);
     ends_after_.resize(end_ - begin_);
-    auto edge = std::lower_bound(plan_.dependencies.begin(), plan_.dependencies.end(), begin_,
-                                 [](const Dependency& each, ActionId id) { return each.after < id; });
     for (ActionId id = begin_; id < end_; ++id) {
       const std::uint32_t node = number_of(id);
       Before& before = begins_after_[id - begin_];
-      for (; edge != plan_.dependencies.end() && edge->after == id; ++edge) {
-        if (edge->before < begin_) continue;
-        const bool is_own = node != Before::none && number_of(edge->before) == node;
-        before.add(is_own ? begins_after_[edge->before - begin_] : ends_after_[edge->before - begin_]);
+      for (const ActionId earlier : plan_.graph.before(id)) {
+        if (earlier < begin_) continue;
+        const bool is_own = node != Before::none && number_of(earlier) == node;
+        before.add(is_own ? begins_after_[earlier - begin_] : ends_after_[earlier - begin_]);
       }
       const bool is_through = node != Before::none && id >= same_[node]->actions.back();
       ends_after_[id - begin_] = node == Before::none ? before : Before{is_through ? node : Before::none};

@@ -40,7 +40,7 @@ class Assignment {
   UpgradeSections make() {
     for (ActionId id = 0; id < plan_.actions.size(); ++id) assign(id);
     if (result_.titles.empty()) return std::move(result_);
-    for (const Dependency& edge : plan_.dependencies) {
+    for (const Dependency& edge : plan_.graph.edges()) {
       if (std::holds_alternative<SnapshotEtcd>(plan_.actions[edge.before].op) && !result_.of_step[edge.before])
         result_.of_step[edge.before] = result_.of_step[edge.after];
     }

@@ -6,6 +6,7 @@
 
 #include "specs/schema/schema_check.h"
 #include "tests/support/worlds/converged_world.h"
+#include "tests/support/worlds/small_plans.h"
 
 namespace tbx {
 namespace {
@@ -25,7 +26,7 @@ Plan mixed_plan() {
        {{"cpus", 4, 2}, {"mac", "00:15", Unset{}}}},
       {StartMachine{"demo-worker-01", "vm-1"}, "it is stopped for its new size", Impact::none, {}},
   };
-  plan.dependencies = {{0, 1}, {0, 2}, {1, 2}};
+  test::connect(plan, {{0, 1}, {0, 2}, {1, 2}});
   plan.refused = {{DeleteMachine{"demo-cp-01", "vm-0"}, "last-control-plane", "1 -> 0 control planes"}};
   plan.unknown = {{System::helm, "helm timed out"}};
   plan.blocked = {2};

@@ -228,6 +228,7 @@ TEST_F(Converge, DoesWhatIsNotRefusedAndEndsRefused) {
     Plan plan = plan_starts(wanted, found);
     plan.refused = {{DeleteMachine{"x", "id"}, "protected", "the file protects x"}};
     plan.actions.push_back({DeleteDisk{"x", "x.vhdx"}, "follows", Impact::data_loss, {}});
+    test::connect(plan, plan.graph.edges());
     plan.blocked = {static_cast<ActionId>(plan.actions.size() - 1)};
     return plan;
   };

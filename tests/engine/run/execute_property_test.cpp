@@ -77,9 +77,7 @@ class OrderChecker : public Events {
   void on(const Event& event, const Plan& plan, double) override {
     if (const auto* started = std::get_if<ActionStarted>(&event)) {
       RC_ASSERT(!ended_.contains(started->action));
-      for (const Dependency& edge : plan.dependencies) {
-        if (edge.after == started->action) RC_ASSERT(succeeded_.contains(edge.before));
-      }
+      for (const ActionId earlier : plan.graph.before(started->action)) RC_ASSERT(succeeded_.contains(earlier));
     } else if (const auto* done = std::get_if<ActionSucceeded>(&event)) {
       succeeded_.insert(done->action);
       end(done->action);

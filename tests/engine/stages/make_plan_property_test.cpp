@@ -108,7 +108,7 @@ TBX_PROPERTY(EveryPlan, IsTheSameForTheSameInput, 1500, ()) {
 
 TBX_PROPERTY(EveryPlan, HasItsActionsInAnOrderThatRespectsTheDependencies, 1500, ()) {
   Case given = any_case();
-  for (const Dependency& edge : make_plan(given.wanted, given.found).dependencies) {
+  for (const Dependency& edge : make_plan(given.wanted, given.found).graph.edges()) {
     RC_ASSERT(edge.before < edge.after);
   }
 }

@@ -38,12 +38,8 @@ bool runs_before(const Plan& plan, std::string_view first, std::string_view seco
     return std::ranges::find_if(plan.actions, [&](const Action& value) { return id_of(value.op) == id; }) -
            plan.actions.begin();
   };
-  std::vector<bool> reached(plan.actions.size());
-  reached[static_cast<std::size_t>(index(first))] = true;
-  for (const Dependency& edge : plan.dependencies) {
-    reached[edge.after] = reached[edge.after] || reached[edge.before];
-  }
-  return reached[static_cast<std::size_t>(index(second))];
+  return std::ranges::binary_search(plan.graph.descendants({static_cast<ActionId>(index(first))}),
+                                    static_cast<ActionId>(index(second)));
 }
 
 constexpr const char* full_cluster = R"(apiVersion: tbx/v1

@@ -235,7 +235,7 @@ TEST(PlanCaution, WaitsUntilTheKubeletIsSilentBeforeANodeWithAnAddressOfOursGoes
   std::erase_if(found.host.disks, [](const Disk& disk) { return disk.node == "demo-worker-02"; });
   const Plan plan = make_plan(small_cluster(1, 1), found);
   EXPECT_EQ(startable_in(plan), (Ids{"await-node-lost/demo-worker-02", "delete-node/demo-worker-02"}));
-  EXPECT_EQ(plan.dependencies.size(), 1U);
+  EXPECT_EQ(plan.graph.edges().size(), 1U);
 }
 
 TEST(PlanCaution, RebootsNothingForAConfigWhileKubernetesIsNotKnown) {

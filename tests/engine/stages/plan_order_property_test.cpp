@@ -144,15 +144,11 @@ struct Event {
 
 /// Any order that the dependencies allow, with as much at once as they allow.
 std::vector<Event> any_run(const Plan& plan) {
-  std::vector<int> waits(plan.actions.size());
-  std::vector<std::vector<ActionId>> next(plan.actions.size());
-  for (const Dependency& edge : plan.dependencies) {
-    ++waits[edge.after];
-    next[edge.before].push_back(edge.after);
-  }
+  std::vector<std::size_t> waits(plan.actions.size());
   std::vector<ActionId> ready;
   std::vector<ActionId> running;
   for (ActionId id = 0; id < plan.actions.size(); ++id) {
+    waits[id] = plan.graph.before(id).size();
     if (waits[id] == 0 && !std::ranges::binary_search(plan.blocked, id)) {
       ready.push_back(id);
     }
@@ -172,7 +168,7 @@ std::vector<Event> any_run(const Plan& plan) {
     }
     ActionId ended = take(running);
     events.push_back({ended, false});
-    for (ActionId id : next[ended]) {
+    for (ActionId id : plan.graph.after(ended)) {
       if (--waits[id] == 0 && !std::ranges::binary_search(plan.blocked, id)) {
         ready.push_back(id);
       }
@@ -186,9 +182,7 @@ std::string text_of(const AnyCase& given, const Plan& plan) {
   for (ActionId id = 0; id < plan.actions.size(); ++id) {
     text += std::ranges::binary_search(plan.blocked, id) ? "(blocked) " : "";
     text += id_of(plan.actions[id]) + " <-";
-    for (const Dependency& edge : plan.dependencies) {
-      text += edge.after == id ? " " + id_of(plan.actions[edge.before]) : "";
-    }
+    for (const ActionId earlier : plan.graph.before(id)) text += " " + id_of(plan.actions[earlier]);
     text += "\n";
   }
   for (const Refused& refused : plan.refused) {
@@ -301,7 +295,7 @@ TBX_PROPERTY(PlanOrder, IsAnOrderAtAll, 1000, ()) {
   for (const Action& action : plan.actions) {
     RC_ASSERT(ids.insert(id_of(action)).second);
   }
-  for (const Dependency& edge : plan.dependencies) {
+  for (const Dependency& edge : plan.graph.edges()) {
     RC_ASSERT(edge.before < edge.after);
   }
 }

@@ -32,11 +32,8 @@ Plan renamed_pool(int workers) {
 
 /// All that come before an action, directly or not.
 std::set<ActionId> before(const Plan& plan, ActionId id) {
-  std::set<ActionId> found{id};
-  for (auto edge = plan.dependencies.rbegin(); edge != plan.dependencies.rend(); ++edge) {
-    if (found.contains(edge->after)) found.insert(edge->before);
-  }
-  return found;
+  const std::vector<ActionId> found = plan.graph.ancestors({id});
+  return {found.begin(), found.end()};
 }
 
 TEST(PlanTurns, NoWorkerOfARenamedPoolIsDrainedBeforeAllNewOnesAreReady) {
@@ -58,7 +55,7 @@ TEST(PlanTurns, NoWorkerOfARenamedPoolIsDrainedBeforeAllNewOnesAreReady) {
 TEST(PlanTurns, ARenamedPoolHasAsManyMoreDependenciesAsItHasNodes) {
   const Plan small = renamed_pool(20);
   const Plan large = renamed_pool(200);
-  EXPECT_LT(large.dependencies.size(), 11 * small.dependencies.size());
+  EXPECT_LT(large.graph.edges().size(), 11 * small.graph.edges().size());
 }
 
 /// A small cluster with the control planes of these numbers, of at most three, and one worker.

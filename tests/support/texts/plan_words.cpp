@@ -37,12 +37,10 @@ bool refuses(const Plan& plan, std::string_view id_and_rule) { return holds(refu
 
 bool waits_for(const Plan& plan, std::string_view id, std::string_view other) {
   auto named = [&](ActionId each, std::string_view name) { return id_of(plan.actions[each]) == name; };
-  std::vector<bool> follows(plan.actions.size());
   for (ActionId each = 0; each < plan.actions.size(); ++each) {
-    for (const Dependency& edge : plan.dependencies) {
-      follows[each] = follows[each] || (edge.after == each && (named(edge.before, other) || follows[edge.before]));
-    }
-    if (named(each, id)) return follows[each];
+    if (!named(each, id)) continue;
+    return std::ranges::any_of(plan.graph.ancestors({each}),
+                               [&](ActionId earlier) { return earlier != each && named(earlier, other); });
   }
   return false;
 }

@@ -8,13 +8,18 @@
 
 namespace tbx::test {
 
+/// Gives a plan that a test put together its graph. Call it after the last change of the actions.
+inline void connect(Plan& plan, std::vector<Dependency> dependencies = {}) {
+  plan.graph = Dag::from(plan.actions.size(), std::move(dependencies)).value();
+}
+
 inline Plan plan_of(std::vector<Op> ops, std::vector<Dependency> dependencies = {}) {
   Plan plan;
   plan.cluster = "c";
   for (Op& op : ops) {
     plan.actions.push_back({std::move(op), "because", Impact::none, {}});
   }
-  plan.dependencies = std::move(dependencies);
+  connect(plan, std::move(dependencies));
   return plan;
 }
 

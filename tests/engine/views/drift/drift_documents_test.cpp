@@ -76,6 +76,7 @@ TEST(DriftMarkdown, StaysBelowItsLimitAndCountsWhatIsLeftOut) {
     plan.actions.push_back({UpgradeRelease{"release-" + std::to_string(i) + "x"}, "because", Impact::restart, {}});
     plan.actions.back().changes = {{"field", std::string(200, 'v'), 1}};
   }
+  test::connect(plan);
   plan.refused = {{DeleteMachine{"old", ""}, "protected", "old is protected"}};
   const std::string text = drift_to_markdown(drift_of(plan));
   EXPECT_LE(text.size(), longest_markdown);

@@ -87,6 +87,13 @@ TEST(PlanOutline, SaysThatNobodyLeavesBeforeOthersAreThere) {
   EXPECT_EQ(lines_of(plan), (Lines{"Nodes: b-01", "Removal, after the remaining nodes are ready: a-01"}));
 }
 
+/// Lets each action wait for the one before it.
+void connect_in_a_row(Plan& plan) {
+  std::vector<Dependency> edges;
+  for (ActionId id = 1; id < plan.actions.size(); ++id) edges.push_back({id - 1, id});
+  test::connect(plan, std::move(edges));
+}
+
 /// Drains and upgrades a control plane, then a worker, each to its end.
 void append_upgrade(Plan& plan, const std::string& from, const std::string& to) {
   const auto snapshot = static_cast<ActionId>(plan.actions.size());
@@ -94,10 +101,10 @@ void append_upgrade(Plan& plan, const std::string& from, const std::string& to) 
                                       AwaitTalos{"cp-01", to}, AwaitEtcdMember{"cp-01"}, UncordonNode{"cp-01"},
                                       DrainNode{"w-01"}, UpgradeTalos{"w-01", from, to, ""}, AwaitTalos{"w-01", to}}) {
     const auto id = static_cast<ActionId>(plan.actions.size());
-    if (id > 0) plan.dependencies.push_back({id - 1, id});
     const bool restarts = std::holds_alternative<UpgradeTalos>(op);
     plan.actions.push_back({op, id == snapshot ? "before it" : "old", restarts ? Impact::restart : Impact::none, {}});
   }
+  connect_in_a_row(plan);
 }
 
 TEST(PlanOutline, TellsAnUpgradeReleaseByReleaseAndItsStepsOnce) {
@@ -114,7 +121,7 @@ TEST(PlanOutline, TellsAReleaseThatFewerNodesTakePartInByItself) {
   append_upgrade(plan, "v1.12.4", "v1.12.11");
   append_upgrade(plan, "v1.12.11", "v1.13.9");
   plan.actions.resize(plan.actions.size() - 3);
-  while (plan.dependencies.back().after >= plan.actions.size()) plan.dependencies.pop_back();
+  connect_in_a_row(plan);
   EXPECT_EQ(lines_of(plan),
             (Lines{"Upgrade 1 of 2: Talos v1.12.11: c cp-01 then w-01", "Upgrade 2 of 2: Talos v1.13.9: c cp-01"}));
 }

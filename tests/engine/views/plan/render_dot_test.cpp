@@ -3,7 +3,6 @@
 
 #include <cstdlib>
 
-#include "engine/plan/graph.h"
 #include "engine/plan/schedule.h"
 #include "tests/support/command_line.h"
 #include "tests/support/texts/dot_graph.h"
@@ -100,7 +99,7 @@ Plan whole_plan() {
 }
 
 DotOptions options_of(const Plan& plan) {
-  return {simulated_makespan(plan), longest_chain(plan.actions.size(), plan.dependencies, estimated_seconds(plan))};
+  return {simulated_makespan(plan), plan.graph.longest_chain(estimated_seconds(plan))};
 }
 
 TEST(PlanDot, OfAWholeClusterHoldsEachActionOnceAndIsTheSameBytesEachTime) {

@@ -87,6 +87,7 @@ TEST(PlanMarkdown, StaysBelowItsLimitAndCountsWhatIsLeftOut) {
     plan.actions.push_back({UpgradeRelease{"release-" + std::to_string(i)}, std::string(60, 'r'), Impact::restart, {}});
     plan.refused.push_back({UninstallRelease{"old-" + std::to_string(i), "n"}, "protected", "it is"});
   }
+  test::connect(plan);
   const std::string text = plan_to_markdown(plan);
   EXPECT_LE(text.size(), longest_markdown);
   EXPECT_NE(text.find("more lines left out"), std::string::npos);

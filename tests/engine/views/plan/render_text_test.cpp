@@ -23,6 +23,7 @@ Plan workers_changed(int count) {
     plan.actions.push_back({ResizeMachine{name, "vm", 2, 4096}, reason, Impact::restart, {{"cpus", "4", "2"}}});
     plan.actions.push_back({AwaitAddress{name}, name + " starts", Impact::none, {}});
   }
+  test::connect(plan);
   return plan;
 }
 
@@ -76,6 +77,7 @@ TEST(PlanText, ShowsEveryNodeWhenAskedTo) {
 TEST(PlanText, TellsWhatIsRefusedAndWhatIsNotKnownAndWhatThatMeans) {
   Plan plan = workers_changed(1);
   plan.actions.resize(2);
+  test::connect(plan);
   plan.blocked = {1};
   plan.refused = {{DeleteMachine{"demo-cp-01", "vm"}, "last-control-plane",
                    "demo-cp-01 is the last control plane: 1 -> 0 members; use `tbx destroy` to give the cluster up"}};

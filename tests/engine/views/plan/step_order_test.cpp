@@ -18,9 +18,6 @@ Plan drains(std::size_t nodes, std::vector<Dependency> dependencies, Impact impa
     const auto drain = static_cast<ActionId>(2 * i - 2);
     dependencies.push_back({drain, drain + 1});
   }
-  std::sort(dependencies.begin(), dependencies.end(), [](const Dependency& left, const Dependency& right) {
-    return std::pair(left.after, left.before) < std::pair(right.after, right.before);
-  });
   Plan plan = test::plan_of(std::move(ops), std::move(dependencies));
   for (Action& action : plan.actions) action.impact = impact;
   return plan;
