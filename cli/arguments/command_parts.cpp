@@ -13,7 +13,7 @@ std::vector<OptionInfo> with_sim(std::vector<OptionInfo> options) {
                      "run the simulated clock N times as fast as a real one [as fast as possible]"});
   options.push_back(
       {"--log", "", "FILE", ValueKind::file,
-       "log each call of PowerShell, talosctl, kubectl, helm and HTTP in FILE, without secrets [TBX_LOG]"});
+       "log rounds, retries, refusals and each call of a tool or server in FILE, without secrets [TBX_LOG]"});
   return options;
 }
 

@@ -16,6 +16,7 @@
 #include "providers/store/host_times.h"
 #include "providers/store/run_journal.h"
 #include "providers/support/process/clock.h"
+#include "providers/support/tools/logged_run.h"
 #include "specs/base/assertion.h"
 #include "specs/base/time_text.h"
 #include "specs/load/load.h"
@@ -212,10 +213,12 @@ std::optional<ConvergeResult> change(const Session& session, ChangeRequest reque
                     .command_line = session.command_line,
                     .commit = request.commit},
                    session.is_rehearsal() ? HostTimes() : read_host_times());
-    std::vector<Events*> all{&progress, &clock, &times, &iso_instead, &own};
+    LoggedRun logged;
+    std::vector<Events*> all{&progress, &clock, &times, &iso_instead, &own, &logged};
     if (!request.events_file.empty()) all.insert(all.begin(), &*journal);
     TeeEvents events(std::move(all));
     result = run_loop(session, request, events, counting.stop());
+    log_refusals(result.plan);
     name_folder_as_seen(result, session.folder);
     result.last_route_seconds = clock.last_answer_seconds();
     if (!session.is_rehearsal()) times.keep();

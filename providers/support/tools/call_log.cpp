@@ -12,6 +12,7 @@
 #include <spdlog/spdlog.h>
 
 #include "providers/support/tools/redact.h"
+#include "specs/base/text_layout.h"
 #include "specs/load/load.h"
 #include "specs/versions/version.h"
 
@@ -48,6 +49,10 @@ Status log_calls_to(const std::filesystem::path& file) {
   const std::scoped_lock lock(mutex);
   calls = std::move(next);
   return {};
+}
+
+void log_line(std::string_view text) {
+  if (const auto current = current_log()) current->info("{}", printable(redact(text)));
 }
 
 void LoggedCall::ended(std::string_view what, std::string_view outcome) const {

@@ -15,6 +15,9 @@ namespace tbx {
 /// are kept as calls.1.log beside it, and two of those before them. Error: the file can't be written.
 Status log_calls_to(const std::filesystem::path& file);
 
+/// Writes one line that is not about a call, with its secrets taken out. Does nothing where no log is wanted.
+void log_line(std::string_view text);
+
 /// One call, from when this is made to when it is told how it went. Does nothing where no log is wanted.
 class LoggedCall {
  public:
