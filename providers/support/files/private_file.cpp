@@ -14,6 +14,7 @@
 #include <unistd.h>
 #endif
 
+#include "providers/support/files/file_descriptor.h"
 #include "providers/support/files/private_access.h"
 
 namespace tbx {
@@ -27,15 +28,9 @@ tl::unexpected<Error> cannot(const char* what, const fs::path& path, const std::
 }
 
 #ifdef _WIN32
-long write_some(int file, const char* data, std::size_t size) {
-  return _write(file, data, static_cast<unsigned>(size));
-}
 bool sync(int file) { return _commit(file) == 0; }
-void close_file(int file) { _close(file); }
 #else
-long write_some(int file, const char* data, std::size_t size) { return ::write(file, data, size); }
 bool sync(int file) { return ::fsync(file) == 0; }
-void close_file(int file) { ::close(file); }
 #endif
 
 bool write_all(int file, std::string_view text) {

@@ -17,6 +17,8 @@
 #include <unistd.h>
 #endif
 
+#include "providers/support/files/file_descriptor.h"
+
 namespace tbx::sim {
 
 namespace {
@@ -31,11 +33,7 @@ long read_at(int file, char* data, std::size_t size, std::uint64_t offset) {
   return _lseeki64(file, static_cast<long long>(offset), SEEK_SET) < 0 ? -1
                                                                        : _read(file, data, static_cast<unsigned>(size));
 }
-long write_some(int file, const char* data, std::size_t size) {
-  return _write(file, data, static_cast<unsigned>(size));
-}
 bool cut_file(int file, std::uint64_t size) { return _chsize_s(file, static_cast<long long>(size)) == 0; }
-void close_file(int file) { _close(file); }
 /// Beyond the contents, so that reading goes on.
 OVERLAPPED place_of_lock() {
   OVERLAPPED place{};
@@ -72,9 +70,7 @@ int open_path(const std::filesystem::path& path, int flags) { return ::open(path
 long read_at(int file, char* data, std::size_t size, std::uint64_t offset) {
   return ::pread(file, data, size, static_cast<off_t>(offset));
 }
-long write_some(int file, const char* data, std::size_t size) { return ::write(file, data, size); }
 bool cut_file(int file, std::uint64_t size) { return ::ftruncate(file, static_cast<off_t>(size)) == 0; }
-void close_file(int file) { ::close(file); }
 void set_lock(int file, bool held) {
   while (::flock(file, held ? LOCK_EX : LOCK_UN) != 0 && errno == EINTR) {
   }
