@@ -1,71 +1,123 @@
-#include "tests/tidy/tidy_rooms.h"
+#include "tests/tidy/tidy_folders.h"
 
 #include <algorithm>
 #include <array>
-#include <vector>
+#include <cstddef>
 
 namespace tbx::tidy {
 namespace {
 
 constexpr std::array<std::string_view, 5> layers{"specs", "engine", "providers", "cli", "tests"};
 
-struct House {
-  std::string_view layer;
-  std::vector<std::string_view> rooms;  ///< each may include those before it; "": files right in the layer's folder
+/// A folder may include those before it. A folder that is not listed belongs to the nearest listed folder above it.
+/// "*" stands for all other folders at that place, which may not include one another.
+constexpr auto order = std::to_array<std::string_view>({
+    "specs/base",
+    "specs/text",
+    "specs",
+    "specs/versions",
+    "specs/secrets",
+    "specs/addons",
+    "specs/schema",
+    "specs/talos",
+    "specs/load",
+    "specs/patches",
+    "specs/edit",
+    "engine/facts",
+    "engine/ops",
+    "engine/rules",
+    "engine/configs",
+    "engine/plan",
+    "engine/stages",
+    "engine/run",
+    "engine/saved",
+    "engine/adopt",
+    "engine/views/doctor",
+    "engine/views/plan",
+    "engine/views/status",
+    "engine/views/drift",
+    "engine/views/explain",
+    "engine/watch",
+    "engine/views/page",
+    "engine",
+    "providers/support/process",
+    "providers/support/files",
+    "providers/support/network",
+    "providers/support/tools",
+    "providers/support/http",
+    "providers/support/downloads",
+    "providers/support/disks",
+    "providers/support/images",
+    "providers/support/powershell",
+    "providers/store",
+    "providers/support/kubectl",
+    "providers/helm/tool",
+    "providers/sim/world",
+    "providers/sim/systems",
+    "providers/sim/verbs",
+    "providers/talos/parse",
+    "providers/talos/tool",
+    "providers/*",
+    "providers/sim/check",
+    "providers/talos/adopt",
+    "cli/arguments",
+    "cli/terminal",
+    "cli/wiring",
+    "cli/session",
+    "cli/commands",
+    "cli/commands/doctor",
+    "cli/commands/observe",
+    "cli/commands/status",
+    "cli/commands/plan",
+    "cli/commands/scale",
+    "cli/commands/*",
+    "cli",
+    "tests",
+});
+
+std::string_view parent_of(std::string_view path) {
+  const auto slash = path.rfind('/');
+  return slash == std::string_view::npos ? "" : path.substr(0, slash);
+}
+
+struct Place {
+  std::ptrdiff_t rank = 0;  ///< in `order`
+  std::string_view folder;
 };
 
-const std::vector<House>& houses() {
-  static const std::vector<House> all{
-      {"specs", {"text", "", "versions", "secrets", "addons", "schema", "talos", "load", "patches", "edit"}},
-      {"engine",
-       {"base", "facts", "health", "ops", "rules", "configs", "plan", "stages", "run", "overview", "report", "drift",
-        "watch", "page", "saved", "explain", "adopt"}},
-      {"providers", {"process", "local", "", "credentials", "kubectl", "powershell"}},
-      {"providers/helm", {"tool", ""}},
-      {"providers/sim", {"world", "systems", "verbs", "", "check"}},
-      {"providers/talos", {"parse", "tool", "", "adopt"}},
-      {"cli",
-       {"arguments", "terminal", "tools", "session", "reports", "plans", "watch", "commands", "cluster_file", ""}},
-  };
-  return all;
+Place place_of(std::string_view file) {
+  for (std::string_view folder = parent_of(file); !folder.empty(); folder = parent_of(folder)) {
+    auto found = std::ranges::find(order, folder);
+    if (found == order.end()) {
+      found = std::ranges::find_if(
+          order, [&](std::string_view each) { return each.ends_with("/*") && parent_of(each) == parent_of(folder); });
+    }
+    if (found != order.end()) return {found - order.begin(), folder};
+  }
+  return {std::ssize(order), ""};
 }
 
-auto place_of(std::string_view layer) {
-  return std::ranges::find(layers, layer.substr(0, std::min(layer.find('/'), layer.size())));
+bool is_provider(std::string_view layer) {
+  return layer.starts_with("providers/") && layer != "providers/support" && layer != "providers/store";
 }
 
-std::string_view room_of(std::string_view path, std::string_view layer) {
-  path.remove_prefix(std::min(layer.size() + 1, path.size()));
-  const auto end = path.find('/');
-  return end == std::string_view::npos ? "" : path.substr(0, end);
-}
-
-bool may_include_room(std::string_view layer, std::string_view from, std::string_view to) {
-  const auto house = std::ranges::find(houses(), layer, &House::layer);
-  if (house == houses().end()) return true;
-  return std::ranges::find(house->rooms, from) >= std::ranges::find(house->rooms, to);
-}
+std::string_view first_folder_of(std::string_view path) { return path.substr(0, path.find('/')); }
 
 }  // namespace
 
 std::string_view layer_of(std::string_view path) {
-  const auto first = path.substr(0, std::min(path.find('/'), path.size()));
-  if (first != "providers") return first;
+  const std::string_view first = first_folder_of(path);
   const auto second = path.find('/', first.size() + 1);
-  const auto layer = second == std::string_view::npos ? first : path.substr(0, second);
-  const auto house = std::ranges::find(houses(), first, &House::layer);
-  const bool is_room = std::ranges::count(house->rooms, layer.substr(std::min(first.size() + 1, layer.size()))) > 0;
-  return is_room ? first : layer;
+  return first == "providers" && second != std::string_view::npos ? path.substr(0, second) : first;
 }
 
-bool is_known_layer(std::string_view layer) { return place_of(layer) != layers.end(); }
+bool is_known_layer(std::string_view layer) { return std::ranges::count(layers, first_folder_of(layer)) > 0; }
 
 bool may_include(std::string_view from, std::string_view to) {
-  const auto from_layer = layer_of(from);
-  const auto to_layer = layer_of(to);
-  if (from_layer == to_layer) return may_include_room(from_layer, room_of(from, from_layer), room_of(to, to_layer));
-  if (place_of(from_layer) != place_of(to_layer)) return place_of(from_layer) > place_of(to_layer);
-  return to_layer == "providers";
+  if (from.starts_with("providers/") && is_provider(layer_of(to)) && layer_of(from) != layer_of(to)) return false;
+  const Place including = place_of(from);
+  const Place included = place_of(to);
+  return including.folder == included.folder || including.rank > included.rank;
 }
 
 }  // namespace tbx::tidy

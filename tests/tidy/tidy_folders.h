@@ -1,11 +1,12 @@
-// Which folder may include which: the arrows between the layers, and between the rooms of one layer.
+// Which folder may include which.
 #pragma once
 
 #include <string_view>
 
 namespace tbx::tidy {
 
-/// "specs", "engine", "providers", "providers/sim", "cli", "tests", or the first folder of another path.
+/// The folder that needs a README for this path: "specs", "engine", "providers/sim", "cli", "tests", or the first
+/// folder of another path.
 std::string_view layer_of(std::string_view path);
 
 /// Whether the layer is one of ours.

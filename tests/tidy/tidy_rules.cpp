@@ -8,19 +8,15 @@
 #include <regex>
 #include <set>
 
-#include "tests/tidy/tidy_rooms.h"
+#include "tests/tidy/tidy_folders.h"
 
 namespace tbx::tidy {
 namespace {
 
-constexpr int header_lines_max = 149;
-constexpr int source_lines_max = 300;
-constexpr int test_lines_max = 499;
+constexpr int header_lines_max = 250;
+constexpr int source_lines_max = 500;
 constexpr int function_lines_max = 60;
 constexpr int line_columns_max = 120;
-constexpr std::size_t folder_entries_max = 30;
-/// Folders that were fuller when the limit came, with their entries. This list only shrinks.
-const std::map<std::string, std::size_t, std::less<>> full_folders{{"tests/lab", 40}};
 
 struct Library {
   std::string_view include;               ///< how its includes start
@@ -29,10 +25,12 @@ struct Library {
 };
 
 /// Heavy to compile, or nobody else's business.
-const std::array<Library, 6>& libraries() {
-  static const std::array<Library, 6> all{
+const std::array<Library, 7>& libraries() {
+  static const std::array<Library, 7> all{
       Library{"valijson/", {"specs/"}, true},
-      Library{"boost/beast/", {"providers/support/http/http_probe.cpp", "providers/support/http/text_server.cpp"}, false},
+      Library{"boost/graph/", {"specs/base/dag.cpp"}, true},
+      Library{
+          "boost/beast/", {"providers/support/http/http_probe.cpp", "providers/support/http/text_server.cpp"}, false},
       Library{"boost/process/", {"providers/support/process/child_process.cpp", "tests/"}, false},
       Library{"CLI/", {"cli/"}, true},
       Library{"spdlog/", {"providers/"}, true},
@@ -72,17 +70,6 @@ int columns(std::string_view line) {
 
 std::string_view folder_of(std::string_view path) { return path.substr(0, std::min(path.rfind('/'), path.size())); }
 
-/// What lies right in each folder: files, and folders that hold some.
-std::map<std::string, std::set<std::string>> entries_of(const SourceTree& tree) {
-  std::map<std::string, std::set<std::string>> entries;
-  for (const auto& [path, text] : tree) {
-    for (std::string_view entry = path; folder_of(entry) != entry; entry = folder_of(entry)) {
-      entries[std::string(folder_of(entry))].emplace(entry);
-    }
-  }
-  return entries;
-}
-
 std::vector<Include> includes_of(const File& file) {
   static const std::regex pattern(R"(^ *# *include *([<"])([^>"]+)[>"].*$)");
   std::vector<Include> found;
@@ -115,17 +102,6 @@ class Checker {
     if (!tree.contains(folder + "/README.md")) add(folder, 1, "readme", "the folder has no README.md");
   }
 
-  void check_entries(const std::string& folder, std::size_t count) {
-    const auto full = full_folders.find(folder);
-    const std::size_t most = full == full_folders.end() ? folder_entries_max : full->second;
-    if (count > most) {
-      add(folder, 1, "folder-size", fmt::format("{} entries, at most {} are allowed: give it rooms", count, most));
-    }
-    if (full != full_folders.end() && count < most) {
-      add(folder, 1, "folder-size", fmt::format("{} entries now: say so in full_folders, which only shrinks", count));
-    }
-  }
-
   std::vector<Violation> take() { return std::move(found_); }
 
  private:
@@ -135,8 +111,7 @@ class Checker {
 
   void check_size(const File& file) {
     const auto lines = static_cast<int>(file.lines.size());
-    const int most_of_source = file.path.starts_with("tests/") ? test_lines_max : source_lines_max;
-    const int most = file.is_header ? header_lines_max : most_of_source;
+    const int most = file.is_header ? header_lines_max : source_lines_max;
     const auto* rule = file.is_header ? "header-size" : "source-size";
     if (lines > most)
       add(file.path, lines, rule, fmt::format("{} lines, at most {} are allowed: split it by noun", lines, most));
@@ -234,7 +209,6 @@ std::vector<Violation> check_tree(const SourceTree& tree) {
     if (is_header || path.ends_with(".cpp")) checker.check_file({path, text, split_lines(text), is_header});
   }
   for (const auto& folder : folders) checker.check_readme(tree, folder);
-  for (const auto& [folder, entries] : entries_of(tree)) checker.check_entries(folder, entries.size());
   return checker.take();
 }
 

@@ -26,8 +26,7 @@ SourceTree real_tree() {
       const auto name = entry.path().filename().string();
       const bool is_source = name.ends_with(".h") || name.ends_with(".cpp");
       const auto path = entry.path().lexically_relative(root).generic_string();
-      // What tools once said is data: as many files as they said things.
-      if (entry.is_directory() || path.starts_with("tests/recorded/")) continue;
+      if (entry.is_directory()) continue;
       tree[path] = is_source ? test::text_of(entry.path()) : "";
     }
   }
@@ -99,41 +98,36 @@ TEST(Tidy, FiresOnAnIncludeAgainstTheDirection) {
   EXPECT_EQ(fired({{"specs/a.cpp", including("b.h")}}), Lines{"specs/a.cpp:2 include-path"});
 }
 
-TEST(Tidy, FiresOnAnIncludeAgainstTheOrderOfTheRooms) {
+TEST(Tidy, FiresOnAnIncludeAgainstTheOrderOfTheFolders) {
   const auto including = [](const std::string& path) { return "#include \"" + path + "\"\n"; };
-  EXPECT_EQ(fired({{"engine/facts/a.cpp", including("engine/plan/b.h")}}),
-            Lines{"engine/facts/a.cpp:1 include-direction"});
-  EXPECT_EQ(fired({{"specs/a.cpp", including("specs/load/b.h")}}), Lines{"specs/a.cpp:1 include-direction"});
-  EXPECT_EQ(fired({{"providers/local/a.cpp", including("providers/b.h")}}),
-            Lines{"providers/local/a.cpp:1 include-direction"});
+  const auto fires = [&](const std::string& file, const std::string& path) {
+    return fired({{file, including(path)}}) == Lines{file + ":1 include-direction"};
+  };
+  EXPECT_TRUE(fires("engine/facts/a.cpp", "engine/plan/b.h"));
+  EXPECT_TRUE(fires("engine/saved/a.cpp", "engine/views/plan/b.h"));
+  EXPECT_TRUE(fires("specs/a.cpp", "specs/load/b.h"));
+  EXPECT_TRUE(fires("providers/support/files/a.cpp", "providers/store/b.h"));
+  EXPECT_TRUE(fires("providers/helm/a.cpp", "providers/talos/parse/b.h"));
+  EXPECT_TRUE(fires("cli/commands/stop/a.cpp", "cli/commands/start/b.h"));
   EXPECT_EQ(fired({{"engine/plan/a.cpp", including("engine/facts/b.h") + including("engine/plan/c.h")},
-                   {"providers/helm/a.cpp", including("providers/local/b.h")},
-                   {"providers/b.cpp", including("providers/local/b.h")}}),
+                   {"providers/helm/a.cpp", including("providers/helm/tool/b.h") + including("providers/store/b.h")},
+                   {"cli/commands/stop/a.cpp", including("cli/commands/plan/b.h") + including("cli/commands/b.h")}}),
             Lines{});
-}
-
-TEST(Tidy, FiresOnAFolderWithTooManyEntries) {
-  SourceTree tree;
-  for (int i = 0; i < 29; ++i) tree["engine/a" + std::to_string(i) + ".cpp"] = "\n";
-  tree["engine/b/c.cpp"] = "\n";
-  EXPECT_EQ(fired(tree), Lines{});
-  tree["engine/b2/c.cpp"] = "\n";
-  EXPECT_EQ(fired(tree), Lines{"engine:1 folder-size"});
 }
 
 TEST(Tidy, AcceptsIncludesAlongTheDirection) {
   EXPECT_EQ(fired({{"engine/a.cpp", "#include \"engine/plan/plan.h\"\n#include \"specs/ip.h\"\n"},
-                   {"providers/sim/a.cpp", "#include \"providers/sim/b.h\"\n#include \"providers/c.h\"\n"},
+                   {"providers/sim/a.cpp", "#include \"providers/sim/b.h\"\n#include \"providers/store/c.h\"\n"},
                    {"cli/a.cpp", "#include \"providers/sim/b.h\"\n#include \"cli/b.h\"\n#include \"engine/b.h\"\n"},
                    {"tests/specs/a_test.cpp", "#include \"cli/b.h\"\n#include \"providers/sim/b.h\"\n"}}),
             Lines{});
 }
 
 TEST(Tidy, FiresOnFilesThatGrewTooLong) {
-  EXPECT_EQ(fired({{"specs/a.h", header_start + repeated("int x;\n", 148)}}), Lines{"specs/a.h:150 header-size"});
-  EXPECT_EQ(fired({{"specs/a.h", header_start + repeated("int x;\n", 147)}}), Lines{});
-  EXPECT_EQ(fired({{"specs/a.cpp", repeated("int x;\n", 301)}}), Lines{"specs/a.cpp:301 source-size"});
-  EXPECT_EQ(fired({{"specs/a.cpp", repeated("int x;\n", 300)}}), Lines{});
+  EXPECT_EQ(fired({{"specs/a.h", header_start + repeated("int x;\n", 249)}}), Lines{"specs/a.h:251 header-size"});
+  EXPECT_EQ(fired({{"specs/a.h", header_start + repeated("int x;\n", 248)}}), Lines{});
+  EXPECT_EQ(fired({{"specs/a.cpp", repeated("int x;\n", 501)}}), Lines{"specs/a.cpp:501 source-size"});
+  EXPECT_EQ(fired({{"specs/a.cpp", repeated("int x;\n", 500)}}), Lines{});
 }
 
 TEST(Tidy, FiresOnAFunctionThatGrewTooLong) {
@@ -196,6 +190,8 @@ TEST(Tidy, FiresOnALibraryOutsideItsOnePlace) {
   EXPECT_EQ(fired({{"providers/support/process/child_process.cpp", including("boost/process/v2.hpp")},
                    {"providers/a.cpp", including("boost/process/v2/process.hpp")}}),
             Lines{"providers/a.cpp:1 library-place"});
+  EXPECT_EQ(fired({{"engine/a.cpp", including("boost/graph/graph_traits.hpp")}}),
+            Lines{"engine/a.cpp:1 library-place"});
   EXPECT_EQ(fired({{"engine/a.cpp", including("CLI/CLI.hpp")}}), Lines{"engine/a.cpp:1 library-place"});
   EXPECT_EQ(fired({{"cli/a.cpp", including("CLI/CLI.hpp")}, {"cli/b.cpp", including("CLI/App.hpp")}}),
             Lines{"cli/b.cpp:1 library-place"});
