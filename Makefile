@@ -1,12 +1,12 @@
 # Short names for what is done often. The work is in CMakePresets.json and scripts/.
 JOBS ?= $(shell nproc)
 export UBSAN_OPTIONS ?= print_stacktrace=1
-export CTEST_PARALLEL_LEVEL ?= $(JOBS)
+export JOBS
 
 # $(call configure,PRESET): a new build folder compiles several sources at once; one that is there stays as it is.
 configure = cmake --preset $(1) $(if $(wildcard build/$(1)/CMakeCache.txt),,-DTBX_UNITY=ON)
 
-.PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test test proof asan tsan clang benchmark \
+.PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test test test-host proof asan tsan clang benchmark \
   lab whole real published lint format clean packages test-packages powershell-engine package-packages windows-packages clang-packages build-release
 
 demo: program
@@ -31,12 +31,22 @@ REPOSITORY ?= $(or $(GITHUB_REPOSITORY),OWNER/tbx)
 package: windows program package-packages
 	@scripts/package.sh "$(REPOSITORY)"
 
-build-release: test-packages
-	$(call configure,release) -DTBX_TESTS=ON
-	cmake --build --preset release --parallel $(JOBS)
+# $(call build,PRESET,TARGETS): builds test programs, and the tbx that they start.
+build = mkdir -p build && { $(call configure,$(1)) -DTBX_TESTS=ON >build/configure.log || { cat build/configure.log; exit 1; }; } && \
+  cmake --build --preset $(1) --parallel $(JOBS) --target $(2)
 
-test: build-release
-	ctest --preset release
+# All tests that need no PowerShell, no lab and no QEMU.
+test: test-packages
+	@$(call build,release,tbx_tests)
+	scripts/run_tests.sh build/release/tbx_tests
+
+# All tests of the PowerShell scripts.
+test-host: test-packages powershell-engine
+	@$(call build,release,tbx_host_tests)
+	scripts/run_tests.sh build/release/tbx_host_tests 16
+
+build-release: test-packages powershell-engine
+	@$(call build,release,tbx_tests tbx_lab_tests)
 
 proof: program
 	scripts/proof.sh build/release/tbx
@@ -47,15 +57,15 @@ proof: program
 	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='*KilledOnAHost.*'
 	TBX_WHOLE_MONTH=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='EventfulMonth.*'
 
-asan tsan: test-packages
-	$(call configure,$@) -DTBX_TESTS=ON
-	cmake --build --preset $@ --parallel $(JOBS)
-	ctest --preset $@
+# Sanitizers see nothing inside PowerShell, so one host scenario is enough for tbx's side of the scripts.
+asan tsan: test-packages powershell-engine
+	@$(call build,$@,tbx_tests tbx_host_tests)
+	scripts/run_tests.sh build/$@/tbx_tests
+	scripts/run_tests.sh build/$@/tbx_host_tests 1 --gtest_filter='ExampleOnAHost.*'
 
 clang: test-packages clang-packages
-	$(call configure,clang-release) -DTBX_TESTS=ON
-	cmake --build --preset clang-release --parallel $(JOBS)
-	ctest --preset clang-release
+	@$(call build,clang-release,tbx_tests)
+	scripts/run_tests.sh build/clang-release/tbx_tests
 
 # The real tools against the lab: its own tests, then the scenarios, JOBS at once, for LAB_MINUTES (0: all of them). Without
 # Go it says how to get it, and is no failure.
@@ -123,12 +133,11 @@ format: clang-packages
 packages:
 	@scripts/install_packages.sh build
 
-test-packages: powershell-engine
+test-packages:
 	@scripts/install_packages.sh build test
 
-# Without a network and without an engine, everything else is still tested. .ci/run and the workflows want the engine.
 powershell-engine:
-	@tests/powershell_engine/build.sh || echo "the tests of tbx's PowerShell scripts will be skipped" >&2
+	@tests/powershell_engine/build.sh
 
 windows-packages:
 	@scripts/install_packages.sh windows

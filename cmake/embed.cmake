@@ -20,9 +20,6 @@ function(tbx_embed target)
     DEPENDS "${script}" "${list_file}" ${files}
     COMMENT "Embedding schemas, catalogue, releases, examples and scripts"
     VERBATIM)
-  if(NOT tbx_specs_scope STREQUAL "PUBLIC")
-    return()
-  endif()
   target_sources(${target} PRIVATE "${output}")
   add_custom_target(tbx_embedded DEPENDS "${output}")
   set_source_files_properties("${output}" PROPERTIES SKIP_PRECOMPILE_HEADERS ON)

@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 
 build=(make cmake ninja-build g++ ccache libyaml-cpp-dev nlohmann-json3-dev libfmt-dev libcli11-dev libexpected-dev
   libspdlog-dev libboost1.81-dev libboost-filesystem1.81-dev libsodium-dev libarchive-dev libzstd-dev zlib1g-dev)
-test=(libgtest-dev librapidcheck-dev libbenchmark-dev python3 iproute2 qemu-utils xorriso zstd)
+test=(libgtest-dev librapidcheck-dev libbenchmark-dev python3 iproute2 qemu-utils xorriso zstd curl git graphviz)
 windows=(make cmake ninja-build ccache dpkg-dev python3-venv)
 windows_test=(wine wine64 python3 iproute2)
 clang=(clang-16 clang-tidy-16 clang-format-16 shellcheck)

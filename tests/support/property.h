@@ -1,4 +1,4 @@
-// Properties, with as many random cases as there is time for.
+// Properties: tests of many generated cases.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -6,14 +6,13 @@
 
 namespace tbx::test {
 
-/// Fails the test with a counterexample, and with what repeats it. `cases`: without a sanitizer; with one each case
-/// takes many times as long, and RapidCheck's own 100 are enough. RC_PARAMS="max_success=50000" in the environment asks
-/// for more of either.
-void check_property(const rc::detail::Property& property, int cases);
+/// Checks 100 cases from a fixed seed, and fails the test with a counterexample. With TBX_THOROUGH in the environment,
+/// it checks `thorough_cases` from a random seed. RC_PARAMS="seed=N max_success=M" asks for other cases.
+void check_property(const rc::detail::Property& property, int thorough_cases);
 
 }  // namespace tbx::test
 
-/// As RC_GTEST_PROP, with the number of cases.
+/// As RC_GTEST_PROP, with the number of cases for a thorough run.
 #define TBX_PROPERTY(Suite, Name, cases, ArgumentList)                                                            \
   void property_##Suite##_##Name ArgumentList;                                                                    \
   TEST(Suite, Name) { ::tbx::test::check_property(::rc::detail::toProperty(&property_##Suite##_##Name), cases); } \

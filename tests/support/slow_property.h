@@ -5,7 +5,7 @@
 
 namespace tbx::test {
 
-/// As check_property, for 20 cases, or as many as RC_PARAMS asks for.
+/// As check_property, with 20 cases, or 100 in a thorough run.
 void check_slow_property(const rc::detail::Property& property);
 
 }  // namespace tbx::test

@@ -1,8 +1,8 @@
 // Hosts files byte for byte: what is read from them, and what becomes of them.
 #include "providers/access/hosts_blocks.h"
+#include "tests/support/property.h"
 
 #include <gtest/gtest.h>
-#include <rapidcheck/gtest.h>
 
 namespace tbx {
 namespace {
@@ -148,7 +148,7 @@ std::vector<HostsEntry> any_entries() {
   return entries;
 }
 
-RC_GTEST_PROP(HostsBlocks, AreReadBackAndGoWithoutATrace, ()) {
+TBX_PROPERTY(HostsBlocks, AreReadBackAndGoWithoutATrace, 1000, ()) {
   const std::string text = any_other_text();
   const auto first = any_entries();
   const auto second = any_entries();
@@ -162,7 +162,7 @@ RC_GTEST_PROP(HostsBlocks, AreReadBackAndGoWithoutATrace, ()) {
   RC_ASSERT(with_hosts(twice, lab, {}).value() == text);
 }
 
-RC_GTEST_PROP(HostsBlocks, OfTwoClustersDoNotTouchEachOther, ()) {
+TBX_PROPERTY(HostsBlocks, OfTwoClustersDoNotTouchEachOther, 1000, ()) {
   const BlockOwner other{*rc::gen::element<std::string>("lab", "other"), "fedcba9876543210"};
   const auto ours = any_entries();
   const auto theirs = any_entries();

@@ -142,11 +142,11 @@ TEST_F(UnpackDisk, TakesNoHalfOrDamagedFileForAWholeOne) {
   }
 }
 
-/// For scripts/boot_disk_image.sh, which starts a machine from it.
-TEST_F(VhdxDisk, IsMadeOfThePackedOneThatIsNamed) {
+/// Only scripts/boot_disk_image.sh runs this test: it names the files, and starts a machine from the result.
+TEST_F(VhdxDisk, DISABLED_IsMadeOfThePackedOneThatIsNamed) {
   const char* packed = std::getenv("TBX_PACKED_DISK");
   const char* disk = std::getenv("TBX_VIRTUAL_DISK");
-  if (packed == nullptr || disk == nullptr) GTEST_SKIP() << "nobody asks for one";
+  ASSERT_TRUE(packed != nullptr && disk != nullptr);
   const Status unpacked = unpack_disk(packed, disk, {});
   EXPECT_TRUE(unpacked) << unpacked.error().message;
 }
