@@ -75,13 +75,23 @@ function Update-HostLife {
   $State.merges = @($State.merges | Where-Object { $_.ticks -gt $now })
   foreach ($machine in $State.machines) {
     foreach ($list in 'drives', 'nics', 'snapshots', 'bootOrder') {
-      $machine.$list = @($machine.$list | Where-Object { $_ })
+      $machine.$list = @($machine.$list) -ne $null
     }
     if ($machine.next -and $machine.next.ticks -le $now) {
       Set-MachineState $machine $machine.next.state $machine.next.ticks
     }
     Update-Snapshots $machine $now
   }
+}
+
+# When the next transition or merge ends.
+function Get-NextDueTicks {
+  param($State)
+  $due = [int64]::MaxValue
+  foreach ($ticks in @($State.merges.ticks) + @($State.machines.next.ticks) + @($State.machines.snapshots.mergeTicks)) {
+    if ($ticks -and $ticks -lt $due) { $due = [int64]$ticks }
+  }
+  $due
 }
 
 function Find-MachineById {

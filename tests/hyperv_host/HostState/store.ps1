@@ -1,6 +1,10 @@
 # One JSON file, named by TBX_HOST_STATE. Readers take no lock: the file is replaced as a whole.
 
 $script:DefaultSwitchId = 'c08cb7b8-9b3c-408e-8e30-5e16a3aeb444'
+# The text that this process wrote last. No part is missing in it.
+$script:SavedText = $null
+# The text that Get-HostState parsed last, its state, and when time will change that state.
+$script:Parsed = @{ text = $null; state = $null; dueTicks = 0 }
 
 function Test-DefaultSwitch { param($Switch) $Switch.id -eq $script:DefaultSwitchId }
 
@@ -54,7 +58,7 @@ function Open-HostLock {
 function Update-Leases {
   param($State)
   $State.leases = @()
-  if (-not @($State.switches | Where-Object { $_.hostIp -like '127.*' }).Count) { return }
+  if (-not (@($State.switches.hostIp) -like '127.*')) { return }
   $State.leases = @(Get-HostLeases $State | ForEach-Object { [pscustomobject]@{ machine = $_.machine.id; ip = $_.ip } })
 }
 
@@ -63,7 +67,8 @@ function Save-HostState {
   Update-Leases $State
   $path = Get-HostStatePath
   $draft = "$path.$PID.tmp"
-  [IO.File]::WriteAllText($draft, (ConvertTo-Json -InputObject $State -Depth 10))
+  $script:SavedText = [string](ConvertTo-Json -InputObject $State -Depth 10)
+  [IO.File]::WriteAllText($draft, $script:SavedText)
   if (-not [IO.File]::Exists($path)) { return [IO.File]::Move($draft, $path) }
   [IO.File]::Replace($draft, $path, [NullString]::Value)
 }
@@ -78,20 +83,28 @@ function Add-MissingParts {
   }
 }
 
-function Read-HostFile {
-  $text = [IO.File]::ReadAllText((Get-HostStatePath))
-  $state = if ($text.Trim()) { ConvertFrom-Json -InputObject $text } else { New-EmptyHost }
-  Add-MissingParts $state (New-EmptyHost)
+function ConvertTo-HostState {
+  param([string]$Text)
+  $state = if ($Text.Trim()) { ConvertFrom-Json -InputObject $Text } else { New-EmptyHost }
+  if (-not $Text.Equals($script:SavedText)) { Add-MissingParts $state (New-EmptyHost) }
   foreach ($list in 'switches', 'machines', 'merges', 'routes', 'faults', 'tasks', 'programs') {
-    $state.$list = @($state.$list | Where-Object { $_ })
+    $state.$list = @($state.$list) -ne $null
   }
   Update-HostLife $state
   $state
 }
 
+# Callers share the result, so they must not change it. Other processes write the file too: each call reads its text,
+# and parses it only if it differs or a transition is due.
 function Get-HostState {
-  if (-not [IO.File]::Exists((Get-HostStatePath))) { Edit-HostState { } }
-  Read-HostFile
+  $path = Get-HostStatePath
+  if (-not [IO.File]::Exists($path)) { Edit-HostState { } }
+  $text = [IO.File]::ReadAllText($path)
+  if (-not $text.Equals($script:Parsed.text) -or [DateTime]::UtcNow.Ticks -ge $script:Parsed.dueTicks) {
+    $state = ConvertTo-HostState $text
+    $script:Parsed = @{ text = $text; state = $state; dueTicks = (Get-NextDueTicks $state) }
+  }
+  $script:Parsed.state
 }
 
 # Runs $Change with the state; what it changed is kept only if it did not throw.
@@ -99,7 +112,8 @@ function Edit-HostState {
   param([scriptblock]$Change)
   $lock = Open-HostLock
   try {
-    $state = if ([IO.File]::Exists((Get-HostStatePath))) { Read-HostFile } else { New-EmptyHost }
+    $path = Get-HostStatePath
+    $state = if ([IO.File]::Exists($path)) { ConvertTo-HostState ([IO.File]::ReadAllText($path)) } else { New-EmptyHost }
     & $Change $state
     Save-HostState $state
   }
