@@ -95,10 +95,14 @@ internal static unsafe class Detour
     /// <summary>There is no second process to run a job in.</summary>
     public static void InstallStartJob()
     {
-        delegate *<Microsoft.PowerShell.Commands.StartJobCommand, void> startJob =
-            &Microsoft.PowerShell.Commands.NotHere.StartJob;
+        delegate*<Microsoft.PowerShell.Commands.StartJobCommand, void> startJob = &RefuseJob;
         Replace(typeof(Microsoft.PowerShell.Commands.StartJobCommand), "BeginProcessing", (nint)startJob);
     }
+
+    private static void RefuseJob(Microsoft.PowerShell.Commands.StartJobCommand command)
+        => command.ThrowTerminatingError(new ErrorRecord(
+            new PSNotSupportedException("Start-Job is not in this host: there are no background jobs."),
+            "NotInThisHost", ErrorCategory.NotImplemented, null));
 
     private static void VerifyVersion(ExternalScriptInfo script)
     {

@@ -22,7 +22,7 @@ internal static class Program
         var options = Options.Parse(arguments);
         if (options.ExecutionPolicy != null)
         {
-            Microsoft.PowerShell.Commands.Policies.SetProcess(options.ExecutionPolicy);
+            Environment.SetEnvironmentVariable("PSExecutionPolicyPreference", options.ExecutionPolicy);
         }
         if (NoiseSwitches.Number("POSH_LATENCY_MS") is > 0 and var latency)
         {

@@ -9,8 +9,7 @@ internal static class SessionContents
 {
     private static readonly HashSet<string> ManagementNouns = new(StringComparer.OrdinalIgnoreCase)
     {
-        "Content", "Item", "ChildItem", "ItemProperty", "Location", "Path", "PSDrive", "Process", "Service",
-        "ComputerInfo", "Computer", "HotFix", "PSProvider", "ItemPropertyValue", "Clipboard", "Connection",
+        "Content", "Item", "ChildItem", "Location", "Path", "Process",
     };
 
     private static readonly string[] NewerThanFive =
@@ -20,8 +19,8 @@ internal static class SessionContents
     ];
 
     public static string ModuleOf(string command)
-        => command.EndsWith("-ExecutionPolicy", StringComparison.OrdinalIgnoreCase) || command.EndsWith("-SecureString", StringComparison.OrdinalIgnoreCase) ? "Microsoft.PowerShell.Security"
-            : ManagementNouns.Contains(command[(command.IndexOf('-') + 1)..]) ? "Microsoft.PowerShell.Management" : "Microsoft.PowerShell.Utility";
+        => ManagementNouns.Contains(command[(command.IndexOf('-') + 1)..]) ? "Microsoft.PowerShell.Management"
+                                                                           : "Microsoft.PowerShell.Utility";
 
     public static IEnumerable<(string Name, Type Type)> Cmdlets()
         => from type in typeof(SessionContents).Assembly.GetTypes()
@@ -41,8 +40,7 @@ internal static class SessionContents
             state.Commands.Remove(name, null);
         }
         var modules =
-            new[] { "Microsoft.PowerShell.Utility", "Microsoft.PowerShell.Management", "Microsoft.PowerShell.Security" }
-                .ToDictionary(n => n, Describe);
+            new[] { "Microsoft.PowerShell.Utility", "Microsoft.PowerShell.Management" }.ToDictionary(n => n, Describe);
         foreach (var (name, type) in Cmdlets())
         {
             var entry = new SessionStateCmdletEntry(name, type, null);
@@ -117,38 +115,19 @@ internal static class Aliases
     public static readonly (string Name, string Command)[] All =
     [
         ("?", "Where-Object"), ("where", "Where-Object"), ("%", "ForEach-Object"), ("foreach", "ForEach-Object"),
-        ("select", "Select-Object"),
-        ("sort", "Sort-Object"), ("group", "Group-Object"), ("measure", "Measure-Object"), ("gci", "Get-ChildItem"),
-        ("ls", "Get-ChildItem"),
-        ("dir", "Get-ChildItem"), ("gi", "Get-Item"), ("gp", "Get-ItemProperty"), ("sp", "Set-ItemProperty"),
-        ("ri", "Remove-Item"), ("rm", "Remove-Item"),
+        ("select", "Select-Object"), ("sort", "Sort-Object"), ("gci", "Get-ChildItem"), ("ls", "Get-ChildItem"),
+        ("dir", "Get-ChildItem"), ("gi", "Get-Item"), ("ri", "Remove-Item"), ("rm", "Remove-Item"),
         ("del", "Remove-Item"), ("erase", "Remove-Item"), ("rd", "Remove-Item"), ("rmdir", "Remove-Item"),
-        ("ni", "New-Item"), ("mi", "Move-Item"),
-        ("mv", "Move-Item"), ("move", "Move-Item"), ("ci", "Copy-Item"), ("cp", "Copy-Item"), ("copy", "Copy-Item"),
-        ("cpi", "Copy-Item"),
-        ("ren", "Rename-Item"), ("rni", "Rename-Item"), ("gc", "Get-Content"), ("cat", "Get-Content"),
-        ("type", "Get-Content"), ("sc", "Set-Content"),
-        ("ac", "Add-Content"), ("clc", "Clear-Content"), ("gl", "Get-Location"), ("pwd", "Get-Location"),
-        ("sl", "Set-Location"), ("cd", "Set-Location"),
-        ("chdir", "Set-Location"), ("pushd", "Push-Location"), ("popd", "Pop-Location"), ("gdr", "Get-PSDrive"),
-        ("ndr", "New-PSDrive"), ("rdr", "Remove-PSDrive"),
-        ("gps", "Get-Process"), ("ps", "Get-Process"), ("spps", "Stop-Process"), ("kill", "Stop-Process"),
-        ("saps", "Start-Process"), ("start", "Start-Process"),
-        ("echo", "Write-Output"), ("write", "Write-Output"), ("iex", "Invoke-Expression"), ("iwr", "Invoke-WebRequest"),
-        ("curl", "Invoke-WebRequest"),
-        ("wget", "Invoke-WebRequest"), ("irm", "Invoke-RestMethod"), ("gm", "Get-Member"), ("gu", "Get-Unique"),
-        ("compare", "Compare-Object"), ("diff", "Compare-Object"),
-        ("gv", "Get-Variable"), ("sv", "Set-Variable"), ("set", "Set-Variable"), ("nv", "New-Variable"),
-        ("rv", "Remove-Variable"), ("clv", "Clear-Variable"),
-        ("sls", "Select-String"), ("sal", "Set-Alias"), ("nal", "New-Alias"), ("gal", "Get-Alias"),
-        ("sleep", "Start-Sleep"), ("ft", "Format-Table"),
-        ("fl", "Format-List"), ("fw", "Format-Wide"), ("rvpa", "Resolve-Path"), ("cvpa", "Convert-Path"),
-        ("tee", "Tee-Object"), ("epcsv", "Export-Csv"), ("ipcsv", "Import-Csv"),
-        ("gcm", "Get-Command"), ("gmo", "Get-Module"), ("ipmo", "Import-Module"), ("rmo", "Remove-Module"),
-        ("nmo", "New-Module"), ("oh", "Out-Host"),
-        ("icm", "Invoke-Command"), ("h", "Get-History"), ("history", "Get-History"), ("man", "help"), ("md", "mkdir"),
-        ("cls", "Clear-Host"), ("clear", "Clear-Host"),
-        ("gjb", "Get-Job"), ("sajb", "Start-Job"), ("rcjb", "Receive-Job"), ("rjb", "Remove-Job"), ("spjb", "Stop-Job"),
-        ("wjb", "Wait-Job"),
+        ("ni", "New-Item"), ("mi", "Move-Item"), ("mv", "Move-Item"), ("move", "Move-Item"), ("ci", "Copy-Item"),
+        ("cp", "Copy-Item"), ("copy", "Copy-Item"), ("cpi", "Copy-Item"), ("gc", "Get-Content"),
+        ("cat", "Get-Content"), ("type", "Get-Content"), ("sc", "Set-Content"), ("sl", "Set-Location"),
+        ("cd", "Set-Location"), ("chdir", "Set-Location"), ("gps", "Get-Process"), ("ps", "Get-Process"),
+        ("spps", "Stop-Process"), ("kill", "Stop-Process"), ("saps", "Start-Process"), ("start", "Start-Process"),
+        ("iex", "Invoke-Expression"), ("nal", "New-Alias"), ("sleep", "Start-Sleep"), ("ft", "Format-Table"),
+        ("fl", "Format-List"), ("gcm", "Get-Command"), ("gmo", "Get-Module"), ("ipmo", "Import-Module"),
+        ("rmo", "Remove-Module"), ("nmo", "New-Module"), ("oh", "Out-Host"), ("icm", "Invoke-Command"),
+        ("h", "Get-History"), ("history", "Get-History"), ("man", "help"), ("md", "mkdir"), ("cls", "Clear-Host"),
+        ("clear", "Clear-Host"), ("gjb", "Get-Job"), ("sajb", "Start-Job"), ("rcjb", "Receive-Job"),
+        ("rjb", "Remove-Job"), ("spjb", "Stop-Job"), ("wjb", "Wait-Job"),
     ];
 }

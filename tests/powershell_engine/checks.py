@@ -4,15 +4,12 @@ usage: checks.py [FOLDER]      (default: where build.sh puts it)
 """
 
 import base64
-import http.server
-import json
 import os
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
-import threading
 import time
 from pathlib import Path
 
@@ -163,20 +160,19 @@ out = run("-OutputFormat", "XML", "-c", "'out'; 1")[1]
 check(
     "-OutputFormat XML", out.startswith("#< CLIXML") and '<S S="Output">out</S>' in out and out.endswith("</Objs>"), out
 )
-code, out, err = script("Write-Error hm; Write-Warning w; Write-Progress a b; 'out'", POSH_CLIXML="1")
+code, out, err = script("Get-Item /nope; Write-Warning w; 'out'", POSH_CLIXML="1")
 check(
     "POSH_CLIXML",
     out == "out\n"
     and err.startswith("#< CLIXML")
     and 'S="Error"' in err
-    and 'S="warning">w<' in err
-    and 'S="progress"' in err,
+    and 'S="warning">w<' in err,
     (out, err),
 )
 check(
     "POSH_CLIXML=auto",
-    run("-c", "Write-Error x", POSH_CLIXML="auto")[2].startswith("Write-Error")
-    and run("-enc", encoded("Write-Error x"), POSH_CLIXML="auto")[2].startswith("#< CLIXML"),
+    run("-c", "Get-Item /nope", POSH_CLIXML="auto")[2].startswith("Get-Item")
+    and run("-enc", encoded("Get-Item /nope"), POSH_CLIXML="auto")[2].startswith("#< CLIXML"),
 )
 out = run("-c", "'out'", POSH_NOISE="1")[1]
 check("POSH_NOISE", out.startswith("\ufeffWindows PowerShell\n") and "WARNING: " in out and out.endswith("out\n"), out)
@@ -198,8 +194,8 @@ prints(
 )
 prints(
     "no variables of 6/7",
-    "@(Get-Variable IsLinux, IsWindows, IsMacOS, IsCoreCLR, EnabledExperimentalFeatures, "
-    "PSStyle -ErrorAction SilentlyContinue).Count; $null -eq $IsLinux",
+    "@('IsLinux', 'IsWindows', 'IsMacOS', 'IsCoreCLR', 'EnabledExperimentalFeatures', 'PSStyle' | "
+    'Where-Object { Test-Path "Variable:$_" }).Count; $null -eq $IsLinux',
     "0\nTrue",
 )
 prints(
@@ -265,7 +261,7 @@ prints(
     "'ConvertFrom-Json:AsHashtable','ConvertFrom-Json:Depth','ConvertTo-Json:AsArray','Conver"
     "tTo-Json:EnumsAsStrings','Join-Path:AdditionalChildPath','Get-Content:AsByteStream','Spl"
     "it-Path:LeafBase','Get-Date:AsUTC','Select-Object:SkipIndex','Sort-Object:Top','Remove-I"
-    "tem:FollowSymlink','Group-Object:Foo') { $c, $n = $p -split ':'; if ((Get-Command "
+    "tem:FollowSymlink') { $c, $n = $p -split ':'; if ((Get-Command "
     "$c).Parameters.ContainsKey($n)) { $p } }",
     "",
 )
@@ -346,11 +342,11 @@ prints(
     **drives,
 )
 prints(
-    "copy, move, rename, remove",
-    r"Copy-Item C:\a\b\f.txt D:\g.txt; Move-Item D:\g.txt D:\h.txt; Rename-Item D:\h.txt "
-    r"i.txt; Get-ChildItem D:\ | ForEach-Object FullName; Get-ChildItem D:\ | Remove-Item; "
+    "copy, move, remove",
+    r"Copy-Item C:\a\b\f.txt D:\g.txt; Move-Item D:\g.txt D:\h.txt; "
+    r"Get-ChildItem D:\ | ForEach-Object FullName; Get-ChildItem D:\ | Remove-Item; "
     r"@(Get-ChildItem D:\).Count; Remove-Item C:\a -Recurse -Force; Test-Path C:\a",
-    "D:\\i.txt\n0\nFalse",
+    "D:\\h.txt\n0\nFalse",
     **drives,
 )
 prints(
@@ -364,15 +360,8 @@ prints(
 )
 prints(
     "locations",
-    r'"$pwd"; Set-Location C:\tbx; "$pwd"; (Get-Location).Path; Test-Path .\file.txt; '
-    r"Push-Location D:\; $pwd.Path; Pop-Location; $pwd.Path",
-    "C:\\\nC:\\tbx\nC:\\tbx\nTrue\nD:\\\nC:\\tbx",
-    **drives,
-)
-prints(
-    "Resolve-Path and Convert-Path",
-    r"(Resolve-Path C:\tbx\*.txt).Path; Convert-Path C:\tbx; Resolve-Path C:\nope -ErrorAction SilentlyContinue",
-    "C:\\tbx\\File.txt\nC:\\tbx",
+    r'"$pwd"; Set-Location C:\tbx; "$pwd"; $pwd.Path; Test-Path .\file.txt',
+    "C:\\\nC:\\tbx\nC:\\tbx\nTrue",
     **drives,
 )
 prints(
@@ -380,14 +369,6 @@ prints(
     r"[IO.File]::ReadAllText('C:\tbx\File.txt').Trim(); [IO.Directory]::Exists('C:\tbx'); "
     r"[IO.File]::WriteAllText('D:\n.txt', 'x'); Test-Path D:\n.txt",
     "hi\nTrue\nTrue",
-    **drives,
-)
-prints(
-    "Get-PSDrive and New-PSDrive",
-    r"(Get-PSDrive -PSProvider FileSystem | ForEach-Object { $_.Name + '=' + $_.Root }) -join "
-    r"','; New-PSDrive X FileSystem C:\tbx | Out-Null; Test-Path X:\File.txt; Remove-PSDrive "
-    r"X; Test-Path X:\File.txt",
-    "C=C:\\,D=D:\\\nTrue\nFalse",
     **drives,
 )
 fails(
@@ -399,19 +380,11 @@ fails(
     **drives,
 )
 prints(
-    "Get-ItemProperty",
-    r"(Get-ItemProperty C:\tbx\File.txt).Name; Set-ItemProperty C:\tbx\File.txt -Name "
-    r"IsReadOnly -Value $true; (Get-Item C:\tbx\File.txt).IsReadOnly; Set-ItemProperty "
-    r"C:\tbx\File.txt IsReadOnly $false",
-    "File.txt\nTrue",
-    **drives,
-)
-prints(
     "encodings",
     r"'x' | Out-File D:\o.txt; ([IO.File]::ReadAllBytes('D:\o.txt') -join ' '); Set-Content "
     r"D:\s.txt 'a' -Encoding UTF8; ([IO.File]::ReadAllBytes('D:\s.txt'))[0..2] -join ' '; "
     r"Set-Content D:\d.txt ([string][char]233) -NoNewline; "
-    r"[IO.File]::ReadAllBytes('D:\d.txt') -join ' '; Add-Content D:\s.txt 'b'; (Get-Content "
+    r"[IO.File]::ReadAllBytes('D:\d.txt') -join ' '; Set-Content D:\s.txt a, b; (Get-Content "
     r"D:\s.txt) -join ','; Get-Content D:\s.txt -TotalCount 1; (Get-Content D:\s.txt "
     r"-Raw).Length; Get-Content D:\s.txt -Tail 1; (Get-Content D:\d.txt -Encoding Byte)",
     "255 254 120 0 13 0 10 0\n239 187 191\n233\na,b\na\n4\nb\n233",
@@ -544,14 +517,11 @@ prints(
     "3",
 )
 prints(
-    "Sort, Group, Measure, Unique, Compare",
+    "Sort-Object",
     "(3,1,2 | Sort-Object) -join ''; (3,1,2 | Sort-Object -Descending) -join ''; "
     "(@{a=2},@{a=1} | ForEach-Object { [pscustomobject]$_ } | Sort-Object a | ForEach-Object "
-    "a) -join ''; ('a','b','A' | Group-Object | ForEach-Object { \"$($_.Name)$($_.Count)\" "
-    "}) -join ','; (1..4 | Measure-Object -Sum -Average).Sum; (1..4 | Measure-Object).Count; "
-    "(1,1,2 | Get-Unique) -join ''; (Compare-Object 1,2 2,3 | ForEach-Object { "
-    "\"$($_.InputObject)$($_.SideIndicator)\" }) -join ','",
-    "123\n321\n12\na2,b1\n10\n4\n12\n3=>,1<=",
+    "a) -join ''",
+    "123\n321\n12",
 )
 prints(
     "New-Object and Add-Member",
@@ -561,109 +531,37 @@ prints(
     "'hm' }; $o.b; $o.m(); (New-Object Version 1,2).ToString()",
     "1\nabc\n0\n2\nhm\n1.2",
 )
-prints(
-    "Get-Member",
-    "([pscustomobject]@{a=1} | Get-Member -MemberType NoteProperty).Name; ('x' | Get-Member Length).MemberType",
-    "a\nProperty",
-)
 fails("Add-Type with source", "Add-Type -TypeDefinition 'class A {}'", "not in this host")
 prints("Add-Type with an assembly", "Add-Type -AssemblyName System.Net.Http; 'ok'", "ok")
 prints(
     "streams",
-    "Write-Host a b; Write-Host c -NoNewline; Write-Host d; Write-Warning w; Write-Verbose v "
-    "-Verbose; Write-Output 1,2; $x = Write-Output 3 -InformationAction SilentlyContinue; "
-    "$x; Write-Information i -InformationAction Continue",
-    "a b\ncd\nWARNING: w\nVERBOSE: v\n1\n2\n3\ni",
-)
-prints(
-    "Write-Error and catch",
-    "function f { [CmdletBinding()]param() Write-Error -Message m -ErrorId Abc -Category "
-    "InvalidData -TargetObject t }; try { f -ErrorAction Stop } catch { "
-    '$_.FullyQualifiedErrorId; "$($_.CategoryInfo)"; $_.Exception.Message }',
-    "Abc,f\nInvalidData: (t:String) [Write-Error], WriteErrorException\nm",
+    "Write-Host a b; Write-Host c -NoNewline; Write-Host d; Write-Warning w",
+    "a b\ncd\nWARNING: w",
 )
 prints(
     "dates",
     "Get-Date -Date '2020-01-02' -Format 'yyyy/MM/dd'; (Get-Date "
     "'2020-01-02').AddDays(1).Day; (Get-Date).GetType().Name; Get-Date '2020-01-02' -UFormat "
-    "'%Y-%m'; (New-TimeSpan -Hours 1).TotalMinutes; (New-Guid).GetType().Name; "
-    "(Measure-Command { Start-Sleep -Milliseconds 60 }).TotalMilliseconds -ge 50",
-    "2020/01/02\n3\nDateTime\n2020-01\n60\nGuid\nTrue",
-)
-prints(
-    "Get-Random",
-    "$r = Get-Random -Minimum 3 -Maximum 5; $r -ge 3 -and $r -lt 5; @(1..9 | Get-Random -Count 4).Count",
-    "True\n4",
-)
-prints(
-    "variables",
-    "Set-Variable v 7; $v; Get-Variable v -ValueOnly; New-Variable w 8; $w; Clear-Variable "
-    "w; $null -eq $w; Remove-Variable v; $null -eq $v; function f { Set-Variable g 9 -Scope "
-    "Global }; f; $g; try { New-Variable w 1 -ErrorAction Stop } catch { "
-    "$_.FullyQualifiedErrorId }",
-    "7\n7\n8\nTrue\nTrue\n9\nVariableAlreadyExists,Microsoft.PowerShell.Commands.NewVariableCommand",
+    "'%Y-%m'; $begin = Get-Date; Start-Sleep -Milliseconds 60; ((Get-Date) - $begin).TotalMilliseconds -ge 50",
+    "2020/01/02\n3\nDateTime\n2020-01\nTrue",
 )
 prints(
     "aliases",
-    "(Get-Alias select).Definition; (Get-Alias gci).Definition; Set-Alias hm Get-Date; "
+    "(Get-Command select).Definition; (Get-Command gci).Definition; New-Alias hm Get-Date; "
     "(hm).GetType().Name; (1..3 | ? { $_ -gt 2 } | % { $_ } | select -first 1)",
     "Select-Object\nGet-ChildItem\nDateTime\n3",
 )
-prints(
-    "text",
-    "(1 | Out-String).Trim(); 'one two' | Select-String two | ForEach-Object Line; "
-    "(ConvertFrom-StringData \"a=1`nb = 2\").b; Invoke-Expression '1+2'; "
-    "(Get-Culture).GetType().Name",
-    "1\none two\n2\n3\nCultureInfo",
-)
+prints("text", "(1 | Out-String).Trim(); Invoke-Expression '1+2'", "1\n3")
 prints(
     "Format-Table and Format-List",
     "[pscustomobject]@{Name='x';Count=2} | Format-Table; [pscustomobject]@{Name='x';Count=2} | Format-List",
     "Name Count\n---- -----\nx        2\n\n\nName  : x\nCount : 2",
-)
-put("hash.txt", "abc")
-prints(
-    "Get-FileHash",
-    f"(Get-FileHash {work}/hash.txt).Hash; (Get-FileHash {work}/hash.txt -Algorithm MD5).Hash",
-    "BA7816BF8F01CFEA414140DE5DAE2223B00361A396177A9CB410FF61F20015AD\n900150983CD24FB0D6963F7D28E17F72",
 )
 prints(
     "processes",
     "(Get-Process -Id $PID).Id -eq $PID; $p = Start-Process sleep 60 -PassThru; Stop-Process "
     "-Id $p.Id; $p.WaitForExit(5000); (Start-Process true -Wait -PassThru).ExitCode",
     "True\nTrue\n0",
-)
-
-
-class Answers(http.server.BaseHTTPRequestHandler):
-    def do_GET(self) -> None:  # noqa: N802
-        body = json.dumps({"path": self.path, "header": self.headers.get("X-A")}).encode()
-        self.send_response(404 if self.path == "/none" else 200)
-        self.send_header("Content-Type", "application/json")
-        self.send_header("Content-Length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *_: object) -> None:
-        pass
-
-
-server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Answers)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-url = f"http://127.0.0.1:{server.server_port}"
-prints(
-    "web requests",
-    f"(Invoke-RestMethod {url}/x -Headers @{{'X-A'='1'}}).header; (Invoke-WebRequest "
-    f"-UseBasicParsing -Uri {url}/y).StatusCode; Invoke-WebRequest -UseBasicParsing {url}/z "
-    f"-OutFile {work}/z.json; (Get-Content -Raw {work}/z.json | ConvertFrom-Json).path; try "
-    f"{{ Invoke-WebRequest -UseBasicParsing {url}/none }} catch "
-    f"{{ $_.Exception.GetType().Name; $_.FullyQualifiedErrorId }}",
-    "1\n200\n/z\nWebException\nWebCmdletWebResponseException,Microsoft.PowerShell.Commands.InvokeWebRequestCommand",
-)
-fails(
-    "a host that does not answer",
-    "Invoke-WebRequest -UseBasicParsing http://127.0.0.1:1/ -TimeoutSec 5",
-    "Unable to connect to the remote server",
 )
 
 prints("native programs", "bash -c 'echo hi; exit 3'; $LASTEXITCODE", "hi\n3")
@@ -955,41 +853,10 @@ prints(
 )
 check("POSH_CRLF leaves CR LF alone", run("-c", "'a' + [Environment]::NewLine + 'b'", POSH_CRLF="1")[1] == "a\r\nb\r\n")
 
-# 9. Policies, secrets, jobs, tables
-prints(
-    "execution policy",
-    "Get-ExecutionPolicy; Set-ExecutionPolicy -Scope Process -ExecutionPolicy Bypass -Force; "
-    "Get-ExecutionPolicy; Get-ExecutionPolicy -Scope Process; "
-    "(Get-ExecutionPolicy).GetType().FullName; (Get-ExecutionPolicy -List | ForEach-Object { "
-    "\"$($_.Scope)=$($_.ExecutionPolicy)\" }) -join ','; Set-ExecutionPolicy Undefined "
-    "Process; Get-ExecutionPolicy; Set-ExecutionPolicy Restricted Process -WhatIf | "
-    "Out-Null; Get-ExecutionPolicy -Scope Process; (Get-Command Get-ExecutionPolicy).Source",
-    "RemoteSigned\nBypass\nBypass\nMicrosoft.PowerShell.ExecutionPolicy\nMachinePolicy=Undefi"
-    "ned,UserPolicy=Undefined,Process=Bypass,CurrentUser=Undefined,LocalMachine=RemoteSigned"
-    '\nRemoteSigned\nWhat if: Performing the operation "Set-ExecutionPolicy" on target '
-    '"Restricted".\nUndefined\nMicrosoft.PowerShell.Security',
-)
+# 9. Policies, jobs, dates
 check(
     "execution policy of the command line",
-    run("-ExecutionPolicy", "Bypass", "-c", "Get-ExecutionPolicy; $env:PSExecutionPolicyPreference")[1]
-    == "Bypass\nBypass\n",
-)
-fails(
-    "execution policy of the machine",
-    "Set-ExecutionPolicy Bypass -Force",
-    "not in this host",
-    "NotInThisHost,Microsoft.PowerShell.Commands.SetExecutionPolicyCommand",
-)
-fails(
-    "ConvertTo-SecureString",
-    "ConvertTo-SecureString 'x' -AsPlainText -Force",
-    "ConvertTo-SecureString is not in this host",
-    "NotInThisHost,Microsoft.PowerShell.Commands.ConvertToSecureStringCommand",
-)
-fails(
-    "ConvertFrom-SecureString",
-    "ConvertFrom-SecureString (New-Object Security.SecureString)",
-    "ConvertFrom-SecureString is not in this host",
+    run("-ExecutionPolicy", "Bypass", "-c", "$env:PSExecutionPolicyPreference")[1] == "Bypass\n",
 )
 fails(
     "Start-Job",
@@ -1001,44 +868,6 @@ prints(
     "left to stand-ins",
     "foreach ($c in 'Get-Acl', 'Set-Acl', 'Get-Service') { $null -eq (Get-Command $c -ErrorAction SilentlyContinue) }",
     "True\nTrue\nTrue",
-)
-rows = (
-    "$rows = [pscustomobject]@{ Name = 'a, \"b\"'; Size = 1.5; None = $null }, "
-    "[pscustomobject]@{ Name = 'c'; Size = 2; Other = 9 }; "
-)
-prints(
-    "ConvertTo-Csv",
-    rows + "$rows | ConvertTo-Csv; $rows | ConvertTo-Csv -NoTypeInformation -Delimiter ';'; "
-    "([timespan]1 | Select-Object Ticks | ConvertTo-Csv)[0]",
-    '#TYPE System.Management.Automation.PSCustomObject\n"Name","Size","None"\n"a, '
-    '""b""","1.5",\n"c","2",\n"Name";"Size";"None"\n"a, ""b""";"1.5";\n"c";"2";\n#TYPE '
-    "Selected.System.TimeSpan",
-)
-prints(
-    "ConvertFrom-Csv",
-    "$r = '#TYPE My.Type', 'a,\"b c\",d', '1,\"x \"\"y\"\", z\",3', '', ' 4 ,5' | "
-    "ConvertFrom-Csv; $r.Count; $r[0].'b c'; $r[0].PSObject.TypeNames[0]; $r[1].a; $null -eq "
-    "$r[1].d; ('1;2' | ConvertFrom-Csv -Header p, q -Delimiter ';').q; "
-    '("a,b`r`n`"1`r`n2`",3" | ConvertFrom-Csv).a.Length; ($rows | ConvertTo-Csv | '
-    "ConvertFrom-Csv).Count",
-    '2\nx "y", z\nCSV:My.Type\n4\nTrue\n2\n4\n0',
-)
-prints(
-    "Export-Csv and Import-Csv",
-    rows + r"$rows | Export-Csv D:\t.csv -NoTypeInformation; "
-    r"[IO.File]::ReadAllText('D:\t.csv').Replace([Environment]::NewLine, '|'); $rows[0] | "
-    r"Export-Csv D:\t.csv -Append -NoTypeInformation; (Import-Csv D:\T.csv).Count; "
-    r"(Import-Csv D:\t.csv)[2].Name; try { [pscustomobject]@{ z = 1 } | Export-Csv D:\t.csv "
-    r"-Append } catch { $_.FullyQualifiedErrorId }; try { $rows | Export-Csv D:\t.csv "
-    r"-NoClobber } catch { $_.FullyQualifiedErrorId }; 'é' | Select-Object @{ n = 'x'; e = { "
-    r"$_ } } | Export-Csv D:\u.csv -Encoding UTF8; (Import-Csv D:\u.csv).x; "
-    r"[IO.File]::ReadAllBytes('D:\u.csv')[0]; try { Import-Csv D:\nope.csv } catch { "
-    r"$_.FullyQualifiedErrorId }",
-    '"Name","Size","None"|"a, ""b""","1.5",|"c","2",|\n3\na, '
-    '"b"\nCannotAppendCsvWithMismatchedPropertyNames,Microsoft.PowerShell.Commands.ExportCsvC'
-    "ommand\nNoClobber,Microsoft.PowerShell.Commands.ExportCsvCommand\né\n239\nFileOpenFailur"
-    "e,Microsoft.PowerShell.Commands.ImportCsvCommand",
-    **drives,
 )
 prints(
     "Get-Date -UFormat",

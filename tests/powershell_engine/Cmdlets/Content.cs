@@ -139,7 +139,8 @@ public sealed class GetContentCommand : ItemCommandBase
     }
 }
 
-public abstract class WriteContentCommandBase : ItemCommandBase
+[Cmdlet(VerbsCommon.Set, "Content", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
+public sealed class SetContentCommand : ItemCommandBase
 {
     [Parameter(Position = 1, Mandatory = true, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
     [AllowNull]
@@ -168,8 +169,6 @@ public abstract class WriteContentCommandBase : ItemCommandBase
     internal override bool UsesForce => Force;
 
     private List<IContentWriter> _writers;
-
-    internal abstract bool Appends { get; }
 
     protected override void ProcessRecord()
     {
@@ -211,22 +210,11 @@ public abstract class WriteContentCommandBase : ItemCommandBase
                 context.DynamicParameters = new FileSystemContentWriterDynamicParameters(null) { NoNewline = NoNewline, AsByteStream = Encoding == FileSystemCmdletProviderEncoding.Byte };
                 if (Encoding != FileSystemCmdletProviderEncoding.Byte)
                 {
-                    ((FileSystemContentWriterDynamicParameters)context.DynamicParameters).Encoding =
-                        (Appends && File.Exists(file) ? Encodings.Detect(file) : null) ?? Encodings.Of(Encoding);
+                    ((FileSystemContentWriterDynamicParameters)context.DynamicParameters).Encoding = Encodings.Of(Encoding);
                 }
             }
-            if (!Appends)
-            {
-                ClearFirst(target, provider, file);
-            }
-            foreach (var writer in InvokeProvider.Content.GetWriter(target, context))
-            {
-                if (Appends)
-                {
-                    writer.Seek(0, SeekOrigin.End);
-                }
-                _writers.Add(writer);
-            }
+            ClearFirst(target, provider, file);
+            _writers.AddRange(InvokeProvider.Content.GetWriter(target, context));
         }
     }
 
@@ -263,30 +251,4 @@ public abstract class WriteContentCommandBase : ItemCommandBase
         }
         _writers?.Clear();
     }
-}
-
-[Cmdlet(VerbsCommon.Set, "Content", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
-public sealed class SetContentCommand : WriteContentCommandBase
-{
-    internal override bool Appends => false;
-}
-
-[Cmdlet(VerbsCommon.Add, "Content", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
-public sealed class AddContentCommand : WriteContentCommandBase
-{
-    internal override bool Appends => true;
-}
-
-[Cmdlet(VerbsCommon.Clear, "Content", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
-public sealed class ClearContentCommand : ItemCommandBase
-{
-    [Parameter]
-    public SwitchParameter Force { get; set; }
-
-    [Parameter]
-    public string Stream { get; set; }
-
-    internal override bool UsesForce => Force;
-
-    protected override void Process(string path) => InvokeProvider.Content.Clear(path, NewContext());
 }

@@ -160,20 +160,3 @@ public sealed class SetItemCommand : ItemCommandBase
         InvokeProvider.Item.Set(path, Value, context);
     }
 }
-
-[Cmdlet(VerbsCommon.Clear, "Item", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
-public sealed class ClearItemCommand : ItemCommandBase
-{
-    [Parameter]
-    public SwitchParameter Force { get; set; }
-
-    internal override bool UsesForce => Force;
-
-    protected override void Process(string path) => InvokeProvider.Item.Clear(path, NewContext());
-}
-
-[Cmdlet(VerbsLifecycle.Invoke, "Item", DefaultParameterSetName = PathSet, SupportsShouldProcess = true)]
-public sealed class InvokeItemCommand : ItemCommandBase
-{
-    protected override void Process(string path) => InvokeProvider.Item.Invoke(path, NewContext());
-}

@@ -138,43 +138,6 @@ public sealed class StopProcessCommand : PSCmdlet
     }
 }
 
-[Cmdlet(VerbsLifecycle.Wait, "Process", DefaultParameterSetName = "Name")]
-public sealed class WaitProcessCommand : PSCmdlet
-{
-    [Parameter(Position = 0, ParameterSetName = "Id", Mandatory = true, ValueFromPipelineByPropertyName = true)]
-    [Alias("PID")]
-    public int[] Id { get; set; }
-
-    [Parameter(Position = 0, ParameterSetName = "Name", Mandatory = true, ValueFromPipelineByPropertyName = true)]
-    [Alias("ProcessName")]
-    public string[] Name { get; set; }
-
-    [Parameter(ParameterSetName = "InputObject", Mandatory = true, ValueFromPipeline = true)]
-    public Process[] InputObject { get; set; }
-
-    [Parameter(Position = 1)]
-    [Alias("TimeoutSec")]
-    [ValidateRange(0, 32767)]
-    public int Timeout { get; set; } = -1;
-
-    protected override void ProcessRecord()
-    {
-        var processes = InputObject
-            ?? (Id != null ? Process.GetProcesses().Where(p => Id.Contains(p.Id))
-                           : Process.GetProcesses().Where(
-                               p => Name.Contains(p.ProcessName, StringComparer.OrdinalIgnoreCase)));
-        foreach (var process in processes)
-        {
-            if (!process.WaitForExit(Timeout < 0 ? -1 : Timeout * 1000))
-            {
-                var message = $"This command stopped operation because process \"{process.ProcessName} ({process.Id})\" is not stopped in the specified time-out.";
-                WriteError(new ErrorRecord(
-                    new TimeoutException(message), "ProcessNotTerminated", ErrorCategory.CloseError, process));
-            }
-        }
-    }
-}
-
 [Cmdlet(VerbsLifecycle.Start, "Process", DefaultParameterSetName = "Default")]
 public sealed class StartProcessCommand : PSCmdlet
 {

@@ -86,12 +86,6 @@ public sealed class AddTypeCommand : PSCmdlet
     }
 }
 
-[Cmdlet(VerbsCommon.Get, "Host")]
-public sealed class GetHostCommand : PSCmdlet
-{
-    protected override void BeginProcessing() => WriteObject(Host);
-}
-
 [Cmdlet(VerbsCommunications.Read, "Host")]
 public sealed class ReadHostCommand : PSCmdlet
 {
@@ -110,12 +104,6 @@ public sealed class ReadHostCommand : PSCmdlet
         }
         WriteObject(AsSecureString ? Host.UI.ReadLineAsSecureString() : Host.UI.ReadLine());
     }
-}
-
-[Cmdlet(VerbsCommon.Get, "Culture")]
-public sealed class GetCultureCommand : PSCmdlet
-{
-    protected override void BeginProcessing() => WriteObject(Host.CurrentCulture);
 }
 
 [Cmdlet(VerbsCommon.Get, "UICulture")]

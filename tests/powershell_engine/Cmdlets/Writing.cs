@@ -4,37 +4,6 @@ using Microsoft.PowerShell.Commands.Internal.Format;
 
 namespace Microsoft.PowerShell.Commands;
 
-[Cmdlet(VerbsCommunications.Write, "Output")]
-public sealed class WriteOutputCommand : PSCmdlet
-{
-    [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true, ValueFromRemainingArguments = true)]
-    [AllowNull]
-    [AllowEmptyCollection]
-    public PSObject[] InputObject { get; set; }
-
-    [Parameter]
-    public SwitchParameter NoEnumerate { get; set; }
-
-    protected override void ProcessRecord()
-    {
-        if (InputObject == null)
-        {
-            WriteObject(null);
-        }
-        else if (NoEnumerate && InputObject.Length > 1)
-        {
-            WriteObject(InputObject, enumerateCollection: false);
-        }
-        else
-        {
-            foreach (var item in InputObject)
-            {
-                WriteObject(item, enumerateCollection: !NoEnumerate);
-            }
-        }
-    }
-}
-
 [Cmdlet(VerbsCommunications.Write, "Host")]
 public sealed class WriteHostCommand : PSCmdlet
 {
@@ -68,171 +37,15 @@ public sealed class WriteHostCommand : PSCmdlet
     };
 }
 
-public abstract class WriteMessageCommandBase : PSCmdlet
-{
-    [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true)]
-    [AllowEmptyString]
-    [Alias("Msg")]
-    public string Message { get; set; }
-}
-
 [Cmdlet(VerbsCommunications.Write, "Warning")]
-public sealed class WriteWarningCommand : WriteMessageCommandBase
-{
-    protected override void ProcessRecord() => WriteWarning(Message);
-}
-
-[Cmdlet(VerbsCommunications.Write, "Verbose")]
-public sealed class WriteVerboseCommand : WriteMessageCommandBase
-{
-    protected override void ProcessRecord() => WriteVerbose(Message);
-}
-
-[Cmdlet(VerbsCommunications.Write, "Debug")]
-public sealed class WriteDebugCommand : WriteMessageCommandBase
-{
-    protected override void ProcessRecord() => WriteDebug(Message);
-}
-
-[Cmdlet(VerbsCommunications.Write, "Information")]
-public sealed class WriteInformationCommand : PSCmdlet
+public sealed class WriteWarningCommand : PSCmdlet
 {
     [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true)]
-    [Alias("Msg")]
-    public object MessageData { get; set; }
-
-    [Parameter(Position = 1)]
-    public string[] Tags { get; set; }
-
-    protected override void ProcessRecord() => WriteInformation(MessageData, Tags);
-}
-
-[Cmdlet(VerbsCommunications.Write, "Progress")]
-public sealed class WriteProgressCommand : PSCmdlet
-{
-    [Parameter(Position = 0, Mandatory = true)]
-    public string Activity { get; set; }
-
-    [Parameter(Position = 1)]
-    [ValidateNotNullOrEmpty]
-    public string Status { get; set; } = "Processing";
-
-    [Parameter(Position = 2)]
-    [ValidateRange(0, int.MaxValue)]
-    public int Id { get; set; }
-
-    [Parameter]
-    [ValidateRange(-1, 100)]
-    public int PercentComplete { get; set; } = -1;
-
-    [Parameter]
-    public int SecondsRemaining { get; set; } = -1;
-
-    [Parameter]
-    public string CurrentOperation { get; set; }
-
-    [Parameter]
-    [ValidateRange(-1, int.MaxValue)]
-    public int ParentId { get; set; } = -1;
-
-    [Parameter]
-    public SwitchParameter Completed { get; set; }
-
-    [Parameter]
-    public int SourceId { get; set; }
-
-    protected override void ProcessRecord() => WriteProgress(SourceId, new ProgressRecord(Id, Activity, Status)
-    {
-        ParentActivityId = ParentId, PercentComplete = PercentComplete, SecondsRemaining = SecondsRemaining,
-        CurrentOperation = CurrentOperation,
-        RecordType = Completed ? ProgressRecordType.Completed : ProgressRecordType.Processing,
-    });
-}
-
-public class WriteErrorException(string message) : SystemException(message);
-
-[Cmdlet(VerbsCommunications.Write, "Error", DefaultParameterSetName = "NoException")]
-public sealed class WriteErrorCommand : PSCmdlet
-{
-    [Parameter(ParameterSetName = "WithException", Mandatory = true)]
-    public Exception Exception { get; set; }
-
-    [Parameter(Position = 0, ParameterSetName = "NoException", Mandatory = true, ValueFromPipeline = true)]
-    [Parameter(ParameterSetName = "WithException")]
-    [AllowNull]
     [AllowEmptyString]
     [Alias("Msg")]
     public string Message { get; set; }
 
-    [Parameter(ParameterSetName = "ErrorRecord", Mandatory = true)]
-    public ErrorRecord ErrorRecord { get; set; }
-
-    [Parameter(ParameterSetName = "NoException")]
-    [Parameter(ParameterSetName = "WithException")]
-    public ErrorCategory Category { get; set; } = ErrorCategory.NotSpecified;
-
-    [Parameter(ParameterSetName = "NoException")]
-    [Parameter(ParameterSetName = "WithException")]
-    public string ErrorId { get; set; } = "";
-
-    [Parameter(ParameterSetName = "NoException")]
-    [Parameter(ParameterSetName = "WithException")]
-    public object TargetObject { get; set; }
-
-    [Parameter]
-    public string RecommendedAction { get; set; } = "";
-
-    [Parameter]
-    [Alias("Activity")]
-    public string CategoryActivity { get; set; } = "";
-
-    [Parameter]
-    [Alias("Reason")]
-    public string CategoryReason { get; set; } = "";
-
-    [Parameter]
-    [Alias("TargetName")]
-    public string CategoryTargetName { get; set; } = "";
-
-    [Parameter]
-    [Alias("TargetType")]
-    public string CategoryTargetType { get; set; } = "";
-
-    protected override void ProcessRecord()
-    {
-        var record = ErrorRecord;
-        if (record != null)
-        {
-            record = new ErrorRecord(record, null);
-        }
-        else
-        {
-            var exception = Exception ?? new WriteErrorException(Message);
-            var id = ErrorId.Length > 0 ? ErrorId : exception.GetType().FullName;
-            record = new ErrorRecord(exception, id, Category, TargetObject);
-            if (Exception != null && !string.IsNullOrEmpty(Message))
-            {
-                record.ErrorDetails = new ErrorDetails(Message);
-            }
-        }
-        if (RecommendedAction.Length > 0)
-        {
-            record.ErrorDetails ??= new ErrorDetails(record.ToString());
-            record.ErrorDetails.RecommendedAction = RecommendedAction;
-        }
-        if (CategoryActivity.Length > 0) record.CategoryInfo.Activity = CategoryActivity;
-        if (CategoryReason.Length > 0) record.CategoryInfo.Reason = CategoryReason;
-        if (CategoryTargetName.Length > 0) record.CategoryInfo.TargetName = CategoryTargetName;
-        if (CategoryTargetType.Length > 0) record.CategoryInfo.TargetType = CategoryTargetType;
-        // The error is the caller's: it points at the function that wrote it, not at this line.
-        if (GetVariableValue("MyInvocation") is InvocationInfo caller)
-        {
-            record.SetInvocationInfo(caller);
-            record.PreserveInvocationInfoOnce = true;
-            record.CategoryInfo.Activity = CategoryActivity.Length > 0 ? CategoryActivity : "Write-Error";
-        }
-        WriteError(record);
-    }
+    protected override void ProcessRecord() => WriteWarning(Message);
 }
 
 [Cmdlet(VerbsData.Out, "String", DefaultParameterSetName = "__AllParameterSets")]
@@ -298,10 +111,4 @@ public sealed class FormatTableCommand : OuterFormatTableBase
 public sealed class FormatListCommand : OuterFormatTableAndListBase
 {
     public FormatListCommand() => implementation = new InnerFormatShapeCommand(FormatShape.List);
-}
-
-[Cmdlet(VerbsCommon.Format, "Wide")]
-public sealed class FormatWideCommand : OuterFormatTableAndListBase
-{
-    public FormatWideCommand() => implementation = new InnerFormatShapeCommand(FormatShape.Wide);
 }
