@@ -62,6 +62,8 @@ internal sealed class Session(ConsoleHost host)
     public int Run()
     {
         Disguise.FakeVersion();
+        // Without log providers the engine does not describe each command for syslog, which takes a fifth of its time.
+        MshLog.s_logProviders[Utils.DefaultPowerShellShellID] = [];
         _runspace = RunspaceFactory.CreateRunspace(host, SessionContents.Create());
         _runspace.ThreadOptions = PSThreadOptions.ReuseThread;
         host.Runspace = _runspace;
