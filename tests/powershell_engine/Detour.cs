@@ -6,10 +6,8 @@ using System.Runtime.InteropServices;
 namespace Posh;
 
 /// <summary>
-/// Replaces methods of the engine and of .NET by own ones, where there is no other way to look like Windows. The first
-/// machine
-/// instructions become a jump; this needs the code to stay where it is, so build.ps1 has .NET compile no method a
-/// second time.
+/// Replaces methods of the engine and of .NET, where there is no other way to look like Windows. A method's first
+/// instructions become a jump. The code must stay where it is, so build.ps1 tells .NET to compile no method twice.
 /// </summary>
 internal static unsafe class Detour
 {
@@ -92,7 +90,7 @@ internal static unsafe class Detour
         Replace(typeof(CommandDiscovery), "VerifyPSEdition", (nint)edition);
     }
 
-    /// <summary>There is no second process to run a job in.</summary>
+    /// <summary>Makes Start-Job fail, because posh has no second process for a job.</summary>
     public static void InstallStartJob()
     {
         delegate*<Microsoft.PowerShell.Commands.StartJobCommand, void> startJob = &RefuseJob;

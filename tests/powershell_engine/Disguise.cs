@@ -73,7 +73,7 @@ internal static class Disguise
         Environment.SetEnvironmentVariable("POWERSHELL_UPDATECHECK", "Off");
     }
 
-    /// <summary>The engine adds folders of its own when it starts: this has to run once more after that.</summary>
+    /// <summary>Sets PSModulePath. Call it again after the engine starts, which adds its own folders.</summary>
     public static void SetModulePath()
     {
         var modules = (Environment.GetEnvironmentVariable("POSH_MODULES") ?? "")
@@ -91,8 +91,8 @@ internal static class Disguise
         }
     }
 
-    /// <summary>Has to run before the engine starts: module manifests and #requires are checked against this
-    /// table.</summary>
+    /// <summary>Fakes $PSVersionTable. Call it before the engine starts, which checks module manifests and #requires
+    /// against this table.</summary>
     public static void FakeVersion()
     {
         var table = PSVersionInfo.GetPSVersionTable();

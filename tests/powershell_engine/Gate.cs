@@ -116,7 +116,7 @@ internal static partial class Gate
     }
 }
 
-/// <summary>The engine brings some commands of its own: their parameters that came after 5.1.</summary>
+/// <summary>The parameters of the engine's own commands that 5.1 does not have.</summary>
 internal static class NewerParameters
 {
     public static readonly Dictionary<string, string[]> OfEngineCommands = new(StringComparer.OrdinalIgnoreCase)
@@ -141,8 +141,7 @@ internal static class NewerParameters
 
 /// <summary>
 /// Puts the gate into the engine's parser itself, so that every script is checked, whoever parses it: the command line,
-/// dot-sourced
-/// files, modules, Invoke-Expression and [ScriptBlock]::Create.
+/// dot-sourced files, modules, Invoke-Expression and [ScriptBlock]::Create.
 /// </summary>
 internal static unsafe class ParserHook
 {
@@ -182,7 +181,7 @@ internal static unsafe class ParserHook
         }
         catch (InsufficientExecutionStackException) when (!isRetry)
         {
-            // Deeply nested text: once more with a deep stack.
+            // The text is deeply nested: parse it again on a larger stack.
             ScriptBlockAst tree = null;
             var thread = new Thread(() => tree = Parse(parser, fileName, input, tokens, isRetry: true, mode), 64 << 20);
             thread.Start();

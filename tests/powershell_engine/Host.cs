@@ -172,7 +172,7 @@ internal sealed partial class HostUserInterface
     public override void WriteVerboseLine(string message) => WritePrefixed("VERBOSE: ", message, "verbose");
     public override void WriteWarningLine(string message) => WritePrefixed("WARNING: ", message, "warning");
 
-    // The real console writes these to standard output, too, unless the error stream is CLIXML.
+    // The real console writes these streams to standard output, too, unless the error stream is CLIXML.
     private void WritePrefixed(string prefix, string message, string streamName)
     {
         if (host.Error.Format == StreamFormat.Xml)

@@ -9,7 +9,7 @@ internal sealed class Lint
 {
     private readonly List<(string File, int Line, int Column, string Message)> _found = [];
     private readonly List<string> _files = [];
-    // What every Windows has on its path; programs of the machine that lint runs on say nothing about it.
+    // The programs that every Windows has on its path. The linter ignores the path of its own machine.
     private static readonly HashSet<string> WindowsPrograms = new(StringComparer.OrdinalIgnoreCase)
     {
         "arp", "attrib", "bcdedit", "certutil", "cmd", "curl", "diskpart", "dism", "findstr", "hostname", "icacls",
@@ -82,7 +82,7 @@ internal sealed class Lint
             CheckAscii(file, bytes);
         }
         var tree = Parser.ParseInput(File.ReadAllText(file), file, out _, out var errors);
-        // The gate inside the parser only speaks when the parser itself has nothing to say.
+        // The gate inside the parser reports only if the parser itself found no error.
         var all = errors.Concat(errors.Length > 0 || !ParserHook.IsInstalled ? Gate.Check(tree) : [])
                       .DistinctBy(e => (e.Extent.StartOffset, e.Message));
         foreach (var error in all)

@@ -105,7 +105,7 @@ namespace Posh.Framework
         private static ArgumentException NotLegal() => new("The path is not of a legal form.");
     }
 
-    /// <summary>System.IO.Directory whose answers are Windows paths when its questions are.</summary>
+    /// <summary>A System.IO.Directory that returns Windows paths when it is given one.</summary>
     public static class Directory
     {
         private static string[] List(

@@ -229,7 +229,7 @@ internal sealed class Session(ConsoleHost host)
         pipeline.InvokeAsync();
         if (withInput && Console.IsInputRedirected)
         {
-            // Not awaited: a script that ends without reading all its input ends the process, too.
+            // Nobody waits for this thread: a script that ends without reading all its input ends the process, too.
             new Thread(() => Feed(pipeline)) { IsBackground = true, Name = "stdin" }.Start();
         }
         else

@@ -92,7 +92,7 @@ internal static class SandboxDrives
     public static string Backslashes(string path)
         => Exist && path != null && Regex.IsMatch(path, @"^[A-Za-z]:|^[\\/]{2}|^[^/:]*\\") ? path.Replace('/', '\\') : path;
 
-    /// <summary>Windows finds names whatever their case: the path with the case of the names that exist.</summary>
+    /// <summary>Spells the path like the files that exist, because Windows ignores case.</summary>
     public static string FoldCase(string linuxPath)
     {
         if (!Exist || File.Exists(linuxPath) || Directory.Exists(linuxPath))

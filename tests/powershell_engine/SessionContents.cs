@@ -72,7 +72,7 @@ internal static class SessionContents
         }
     }
 
-    /// <summary>What can only be set up in an open session.</summary>
+    /// <summary>Adds the drives and settings that need an open session.</summary>
     public static void Finish(Runspace runspace)
     {
         var state = runspace.ExecutionContext.SessionState;
@@ -90,7 +90,7 @@ internal static class SessionContents
         RemoveColors();
     }
 
-    // 5.1 prints no colors of its own: without these the tables would carry escape sequences.
+    // 5.1 prints no colors of its own: with the engine's styles, tables would carry escape sequences.
     private static void RemoveColors()
     {
         PSStyle.Instance.OutputRendering = OutputRendering.PlainText;

@@ -3,7 +3,7 @@ namespace Posh;
 /// <summary>The text rules of .NET Framework's System.IO.Path for paths of Windows.</summary>
 internal static class WindowsPaths
 {
-    /// <summary>A drive letter and a colon at the start, or a backslash anywhere in what is no Linux path.</summary>
+    /// <summary>Whether the path starts with a drive, or has a backslash and is no Linux path.</summary>
     public static bool IsWindows(string path) => path is { Length : > 1 } && path[1] == ':'
             && char.IsAsciiLetter(path[0])
         || path is { Length : > 0 } && path[0] != '/' && path.Contains('\\');
@@ -49,7 +49,7 @@ internal static class WindowsPaths
         return path.Length >= 2 && path[1] == ':' ? path.Length >= 3 && IsSeparator(path[2]) ? 3 : 2 : 0;
     }
 
-    /// <summary>One kind of separator, and only one of it, save for the two at the start of a share.</summary>
+    /// <summary>Turns each run of separators into one backslash; a share keeps its first two.</summary>
     private static string OneSeparator(string path)
     {
         if (IsExtended(path))

@@ -66,7 +66,7 @@ public static class WindowsView
         }
     }
 
-    /// <summary>A listing looks like that of Windows.</summary>
+    /// <summary>Formats the listing of a folder as Windows does.</summary>
     internal static void AddViews(InitialSessionState state)
     {
         var table = TableControl.Create()
@@ -125,7 +125,7 @@ public static class WindowsView
 
     public static string FullName(PSObject item) => SandboxDrives.ToWindows(((FileSystemInfo)item.BaseObject).FullName);
 
-    // .NET takes the name from the text that the object was made from, and for that a backslash is a letter.
+    // .NET on Linux takes the name from the given path, and does not treat a backslash as a separator.
     public static string Name(PSObject item)
     {
         var file = (FileSystemInfo)item.BaseObject;

@@ -48,7 +48,7 @@ fetch() {
 }
 
 compile() {
-  # Without the data of cultures, which are a package of their own; and not in the home folder of whoever builds.
+  # The compiler runs without culture data, which is another package, and stays out of the user's home folder.
   export DOTNET_SYSTEM_GLOBALIZATION_INVARIANT=1 POWERSHELL_TELEMETRY_OPTOUT=1 DOTNET_EnableDiagnostics=0
   HOME=$scratch "$new/pwsh" -NoProfile -NonInteractive -File build.ps1
   # The program that starts .NET contains the name of what to start.
@@ -56,7 +56,7 @@ compile() {
   chmod 755 "$new/posh"
 }
 
-# What stays is .NET, whose assemblies have a namesake in ref/ or are its own affair, and what the engine refers to.
+# Keeps only .NET (its private assemblies, and those with a namesake in ref/) and the assemblies that the engine refers to.
 remove_the_rest() {
   local file name
   for file in "$new"/*.dll; do
@@ -77,6 +77,6 @@ compile
 remove_the_rest
 "$new/posh" -NoProfile -File modules.ps1 "$new/Modules"
 echo "$made_of" >"$new/made_of"
-# The old folder makes way in one moment.
+# Two renames replace the old engine, so that nobody sees half of a folder.
 if [[ -e $engine ]]; then mv "$engine" "$scratch/old"; fi
 mv "$new" "$engine"

@@ -1,4 +1,4 @@
-# The host's network cards, addresses and routes as WMI has them: its numbers where the cmdlets have words.
+# The host's network cards, addresses and routes as WMI rows, which have numbers where the cmdlets have words.
 
 function New-CardRow {
   param([string]$Name, [int]$IfIndex, [string]$Id, [string]$Status, [bool]$IsPhysical)
@@ -40,7 +40,7 @@ function New-RouteRow {
     AddressFamily = [uint16]2; Store = [byte]1 }
 }
 
-# Each card's own network and its address, and what a VPN has put there: in the state as `destination`, `ifIndex`, `card`.
+# The routes to each card's network and address, and the routes of a VPN (`routes` in the state).
 function Get-RouteRows {
   param($State)
   New-RouteRow '0.0.0.0/0' 7 'Ethernet'

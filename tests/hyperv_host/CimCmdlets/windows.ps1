@@ -12,7 +12,7 @@ function Get-DriveRow {
     FreeSpace = [uint64]$Settings.diskFreeBytes; FileSystem = $Settings.fileSystem }
 }
 
-# Of a folder that is there, by its name alone: what a filter looks for.
+# One row for each folder that is compressed or encrypted.
 function Get-FolderRows {
   param($Settings)
   foreach ($path in @($Settings.compressed, $Settings.encrypted | Where-Object { $_ } | Sort-Object -Unique)) {
@@ -36,12 +36,12 @@ function Get-WindowsRows {
   param($State, [string]$Class)
   $settings = $State.host
   switch ($Class) {
-    # 48 is Pro, 101 Home; of the kinds 1 is no server.
+    # SKU 48 is Pro, and 101 is Home. Product type 1 is a workstation.
     'Win32_OperatingSystem' {
       [ordered]@{ OperatingSystemSKU = [uint32]$settings.sku; ProductType = [uint32]$settings.productType
         TotalVisibleMemorySize = [uint64]($settings.memoryBytes / 1KB); FreePhysicalMemory = [uint64]((Get-FreeBytes $State) / 1KB) }
     }
-    # 9 is x64, 12 is ARM64: of the computer, whatever the process is told of it.
+    # Architecture 9 is x64, and 12 is ARM64. An emulated process sees the real one here.
     'Win32_Processor' {
       [ordered]@{ DeviceID = 'CPU0'; Architecture = [uint16]$settings.processorArchitecture; AddressWidth = [uint16]64
         VirtualizationFirmwareEnabled = ([bool]$settings.firmwareVirtualization -and -not $settings.hypervisorPresent) }
@@ -52,7 +52,7 @@ function Get-WindowsRows {
       Get-ServiceRow 'SharedAccess' $(if ($settings.sharedAccessStart -eq 'Disabled') { 'Stopped' } else { 'Running' }) $settings.sharedAccessStart
     }
     'Win32_SystemDriver' { [ordered]@{ Name = 'Vid'; State = $settings.vid; StartMode = 'System' } }
-    # Windows Home does not have it at all.
+    # Windows Home does not have this feature at all.
     'Win32_OptionalFeature' {
       if ($settings.sku -ne 101) { [ordered]@{ Name = 'Microsoft-Hyper-V'; InstallState = [uint32]$settings.feature } }
     }

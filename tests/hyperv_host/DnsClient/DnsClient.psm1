@@ -2,7 +2,7 @@
 
 Import-Module "$PSScriptRoot/../HostState/HostState.psd1"
 
-# The state keeps it for the card of a switch, as `registersInDns`.
+# The state keeps the setting for the card of a switch, as `registersInDns`.
 function Set-DnsClient {
   [CmdletBinding(SupportsShouldProcess = $true)]
   param([Parameter(Mandatory = $true)][uint32]$InterfaceIndex, [bool]$RegisterThisConnectionsAddress)

@@ -1,4 +1,4 @@
-# Stand-in for what tbx asks of the local groups: whether the user is in Hyper-V Administrators, whatever his session knows of it.
+# Stand-in for local groups: tells whether the user is in Hyper-V Administrators, even if the session does not know yet.
 
 Import-Module "$PSScriptRoot/../HostState/HostState.psd1"
 

@@ -2,7 +2,7 @@
 
 Import-Module "$PSScriptRoot/../HostState/HostState.psd1"
 
-# With namespaces left out, since there is only one.
+# Parses the XML of a task. Ignores namespaces, since there is only one.
 function Read-Definition {
   param([string]$Xml)
   try { $definition = ([xml]$Xml).DocumentElement }
@@ -89,7 +89,7 @@ function Start-ScheduledTask {
   }
 }
 
-# What runs goes on.
+# The programs that the task started keep running.
 function Unregister-ScheduledTask {
   [CmdletBinding(SupportsShouldProcess = $true, ConfirmImpact = 'High')]
   param([Parameter(Mandatory = $true, Position = 0)][string]$TaskName, [Parameter(Position = 1)][string]$TaskPath)

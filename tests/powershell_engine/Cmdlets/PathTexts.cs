@@ -34,7 +34,7 @@ public sealed class TestPathCommand : ItemCommandBase
         {
             if (path.Length == 0)
             {
-                // What 5.1 says to an empty string.
+                // 5.1 gives this message for an empty string.
                 throw new PSArgumentException(
                     "Cannot bind argument to parameter 'Path' because it is an empty string.");
             }

@@ -27,7 +27,7 @@ public abstract class ProviderCommandBase : PSCmdlet
 
     private readonly List<(CmdletProviderContext Context, bool Emit)> _contexts = [];
 
-    /// <summary>Whether what the provider returns is for the pipeline.</summary>
+    /// <summary>Whether the provider's results go to the pipeline.</summary>
     internal CmdletProviderContext PassThruWhen(bool wanted, CmdletProviderContext context)
     {
         var at = _contexts.FindIndex(c => c.Context == context);
@@ -42,7 +42,7 @@ public abstract class ProviderCommandBase : PSCmdlet
         return context;
     }
 
-    /// <summary>Whether the text of a file is its bare name, as in what a listing of a folder returns in 5.1.</summary>
+    /// <summary>Whether a file prints as its bare name, as it does in a listing of 5.1.</summary>
     internal virtual bool ShowsNames => false;
 
     private void Flush()
@@ -80,7 +80,7 @@ public abstract class ProviderCommandBase : PSCmdlet
         }
     }
 
-    /// <summary>The path as Windows would find it: whatever the case of the names that exist in the sandbox.</summary>
+    /// <summary>Finds the path in the sandbox as Windows would, ignoring case.</summary>
     protected string Fold(string path)
     {
         if (!SandboxDrives.Exist || string.IsNullOrEmpty(path))

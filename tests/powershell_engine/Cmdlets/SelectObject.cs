@@ -119,7 +119,7 @@ public sealed class SelectObjectCommand : PSCmdlet
         {
             if (First >= 0)
             {
-                // Both ends: an object that is in both is sent once.
+                // With both -First and -Last, an object that is in both parts is sent once.
                 var rest = _waiting.Skip(Skip).ToList();
                 rest.Take(First).ToList().ForEach(Send);
                 rest.Skip(Math.Max(First, rest.Count - Last)).ToList().ForEach(Send);

@@ -47,7 +47,7 @@ internal static class Accounts
     public static string UserName => Variable("USERDOMAIN", Computer) + "\\" + Variable("USERNAME", "posh");
     public static string UserSid => Machine + "-1001";
 
-    /// <summary>Not set means an administrator; an empty value means none of the roles.</summary>
+    /// <summary>The user's roles, from POSH_ROLES. Unset means an administrator; empty means no role.</summary>
     private static string[] Roles =>
         (Environment.GetEnvironmentVariable("POSH_ROLES") ?? "Administrator")
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

@@ -23,7 +23,7 @@ namespace Microsoft.Win32.SafeHandles
 
 namespace System.Security.Principal
 {
-    /// <summary>The one user that there is: see Accounts.</summary>
+    /// <summary>Returns the only user: see Accounts.</summary>
     public class WindowsIdentity : ClaimsIdentity, IDisposable, ISerializable, IDeserializationCallback
     {
         public new const string DefaultIssuer = "AD AUTHORITY";
