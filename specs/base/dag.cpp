@@ -6,6 +6,7 @@
 #include <iterator>
 #include <limits>
 #include <queue>
+#include <ranges>
 #include <utility>
 
 #include <boost/graph/breadth_first_search.hpp>
@@ -193,8 +194,7 @@ Dag Dag::renumbered(std::span<const Vertex> order) const {
 }
 
 std::vector<double> Dag::longest_paths(std::span<const double> weights) const {
-  return path_lengths(graphs_->forward, boost::make_iterator_range(graphs_->order.rbegin(), graphs_->order.rend()),
-                      weights);
+  return path_lengths(graphs_->forward, std::views::reverse(graphs_->order), weights);
 }
 
 std::vector<Vertex> Dag::longest_chain(std::span<const double> weights) const {
