@@ -6,7 +6,7 @@ export JOBS
 # $(call configure,PRESET): a new build folder compiles several sources at once; one that is there stays as it is.
 configure = cmake --preset $(1) $(if $(wildcard build/$(1)/CMakeCache.txt),,-DTBX_UNITY=ON)
 
-.PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test test test-host proof asan tsan clang benchmark \
+.PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test windows-unit-test test test-host proof asan tsan clang benchmark \
   lab whole real published lint format clean packages test-packages powershell-engine package-packages windows-packages clang-packages build-release
 
 demo: program
@@ -110,22 +110,33 @@ windows-x64 windows-arm64: windows-%: windows-packages
 	cmake --build build/$@ --parallel $(JOBS) --target tbx
 	@python3 scripts/windows/check_program.py build/$@/tbx.exe:$*
 
-# tbx.exe under wine: the unit tests that make sense there, then whole commands, with Hyper-V on a stand-in host.
-windows-test: windows-x64 build-release
+# Whole commands of tbx.exe under wine, with Hyper-V on the stand-in host.
+windows-test: windows-x64 test-packages powershell-engine
 	@scripts/install_packages.sh windows-test
-	cmake --build build/windows-x64 --parallel $(JOBS) --target tbx_tests powershell
-	scripts/windows/test.sh
+	scripts/windows/check_rules.sh $(JOBS)
+	cmake --build build/windows-x64 --parallel $(JOBS) --target powershell
+	@$(call build,release,tbx_wine_tests)
+	scripts/windows/test.sh commands
 
-benchmark: build-release
-	cmake --build --preset release --parallel $(JOBS) --target tbx_benchmarks tbx_process_benchmarks
+# The unit tests that make sense on Windows, under wine.
+windows-unit-test: windows-x64
+	@scripts/install_packages.sh windows-test
+	cmake --build build/windows-x64 --parallel $(JOBS) --target tbx_tests
+	scripts/windows/test.sh units
+
+benchmark: test-packages
+	@$(call build,release,tbx_benchmarks tbx_process_benchmarks)
 	build/release/tbx_benchmarks
 	build/release/tbx_process_benchmarks
 
-# Without precompiled headers, and configured for clang: what g++ is told, clang-tidy may not understand.
+# The folder is set up for clang, without precompiled headers: clang-tidy may not understand the options of g++.
+# LINT=--analyze adds clang's static analyzer.
 lint: test-packages clang-packages
-	cmake --preset clang-release -B build/lint -DTBX_TESTS=ON -DTBX_PRECOMPILE=OFF
-	cmake --build build/lint --target tbx_embedded
-	scripts/lint.sh build/lint $(JOBS)
+	@scripts/install_packages.sh python-linters
+	@mkdir -p build
+	@cmake --preset clang-release -B build/lint -DTBX_TESTS=ON -DTBX_PRECOMPILE=OFF >build/configure.log || { cat build/configure.log; exit 1; }
+	@cmake --build build/lint --parallel $(JOBS) --target tbx_tidy_tests
+	scripts/lint.sh build/lint $(LINT)
 
 format: clang-packages
 	git ls-files -z '*.h' '*.cpp' | xargs -0 clang-format-16 -i

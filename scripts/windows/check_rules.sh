@@ -6,8 +6,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 libraries=$(scripts/windows/libraries.sh print x64)
 if [[ ! -d $libraries/bin ]]; then
-  echo "not checked by Visual Studio's rules: make windows-x64 fetches the compiler" >&2
-  exit 0
+  echo "$0: the compiler for Windows is missing: run make windows-x64" >&2
+  exit 1
 fi
 headers=build/windows-rules
 mkdir -p $headers
