@@ -9,13 +9,13 @@ import (
 	"net/netip"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	apitypes "k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes"
 	apps "k8s.io/client-go/listers/apps/v1"
 	core "k8s.io/client-go/listers/core/v1"
 	"k8s.io/client-go/rest"
@@ -35,9 +35,8 @@ type Surroundings struct {
 // Agent works for one cluster.
 type Agent struct {
 	Surroundings
-	api     *kubernetes.Clientset
+	api     *client
 	objects *dynamic.DynamicClient
-	factory informers.SharedInformerFactory
 
 	nodes    core.NodeLister
 	pods     core.PodLister
@@ -58,22 +57,20 @@ type Agent struct {
 // New makes an agent that speaks to the API server as `client` says.
 func New(client *rest.Config, surroundings Surroundings) *Agent {
 	a := &Agent{Surroundings: surroundings, speaker: speaker{host: surroundings.Host},
-		api: kubernetes.NewForConfigOrDie(client), objects: dynamic.NewForConfigOrDie(client),
+		api: newClient(client), objects: dynamic.NewForConfigOrDie(client),
 		gone: map[string]time.Time{}, addresses: map[string]int{}, leases: map[string]time.Time{}, ingress: map[netip.Addr]*http.Server{}}
-	a.factory = informers.NewSharedInformerFactory(a.api, 0)
-	a.nodes = a.factory.Core().V1().Nodes().Lister()
-	a.pods = a.factory.Core().V1().Pods().Lister()
-	a.services = a.factory.Core().V1().Services().Lister()
-	a.claims = a.factory.Core().V1().PersistentVolumeClaims().Lister()
-	a.sets = a.factory.Apps().V1().DaemonSets().Lister()
+	a.nodes = core.NewNodeLister(a.api.cached(a.api.core, "nodes", &corev1.Node{}))
+	a.pods = core.NewPodLister(a.api.cached(a.api.core, "pods", &corev1.Pod{}))
+	a.services = core.NewServiceLister(a.api.cached(a.api.core, "services", &corev1.Service{}))
+	a.claims = core.NewPersistentVolumeClaimLister(a.api.cached(a.api.core, "persistentvolumeclaims", &corev1.PersistentVolumeClaim{}))
+	a.sets = apps.NewDaemonSetLister(a.api.cached(a.api.apps, "daemonsets", &appsv1.DaemonSet{}))
 	return a
 }
 
 // Run goes round until Kubernetes ends. While it is frozen nothing is done.
 func (a *Agent) Run(ctx context.Context) {
 	defer a.closeIngress()
-	a.factory.Start(ctx.Done())
-	a.factory.WaitForCacheSync(ctx.Done())
+	a.api.startCaches(ctx)
 	for ctx.Err() == nil {
 		if kubelets, answers := a.Kubelets(); answers {
 			round, cancel := context.WithTimeout(ctx, 10*time.Second)

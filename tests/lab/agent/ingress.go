@@ -87,7 +87,7 @@ func (a *Agent) route(w http.ResponseWriter, r *http.Request) {
 
 // serviceOf is namespace/name of the first Ingress for the host.
 func (a *Agent) serviceOf(ctx context.Context, host string) string {
-	list, err := a.api.NetworkingV1().Ingresses("").List(ctx, metav1.ListOptions{})
+	list, err := a.api.ingresses(ctx)
 	if err != nil {
 		return ""
 	}

@@ -128,7 +128,7 @@ func (a *Agent) giveAddress(ctx context.Context, service *corev1.Service, used m
 	if service.Annotations[fromPool] = name; name == "" {
 		delete(service.Annotations, fromPool)
 	}
-	services := a.api.CoreV1().Services(service.Namespace)
+	services := a.api.services(service.Namespace)
 	service, err := services.Update(ctx, service, metav1.UpdateOptions{FieldManager: "controller"})
 	if err != nil {
 		return err
@@ -161,7 +161,7 @@ func (a *Agent) syncClaims(ctx context.Context, kubelets map[string]*Kubelet) er
 				StorageClassName: *claim.Spec.StorageClassName, PersistentVolumeReclaimPolicy: corev1.PersistentVolumeReclaimRetain,
 				ClaimRef:               &corev1.ObjectReference{APIVersion: "v1", Kind: "PersistentVolumeClaim", Namespace: claim.Namespace, Name: claim.Name, UID: claim.UID},
 				PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/var/local-path-provisioner/" + string(claim.UID)}}}}
-		if _, createErr := a.api.CoreV1().PersistentVolumes().Create(ctx, volume, create); createErr != nil && !errors.IsAlreadyExists(createErr) {
+		if _, createErr := a.api.volumes().Create(ctx, volume, create); createErr != nil && !errors.IsAlreadyExists(createErr) {
 			first(&err, createErr)
 		}
 	}
@@ -187,7 +187,7 @@ func (a *Agent) kubeletOfUser(claim *corev1.PersistentVolumeClaim, kubelets map[
 // pullHelper fetches the image of the pod by which local-path makes a volume. The template says which, not --helper-image:
 // provisioner.go of v0.0.37 reads that argument and uses it nowhere.
 func (a *Agent) pullHelper(ctx context.Context, k *Kubelet) error {
-	config, err := a.api.CoreV1().ConfigMaps("local-path-storage").Get(ctx, "local-path-config", metav1.GetOptions{})
+	config, err := a.api.configMaps("local-path-storage").Get(ctx, "local-path-config", metav1.GetOptions{})
 	if err != nil {
 		return err
 	}

@@ -75,19 +75,19 @@ func (a *Agent) syncNode(ctx context.Context, k *Kubelet) error {
 		}
 		node = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: k.Name, Labels: map[string]string{}, Annotations: map[string]string{}}}
 		adopt(node, k)
-		if node, err = a.api.CoreV1().Nodes().Create(ctx, node, create); err != nil {
+		if node, err = a.api.nodes().Create(ctx, node, create); err != nil {
 			return err
 		}
 	}
 	changed := node.DeepCopy()
 	if adopt(changed, k); !equality.Semantic.DeepEqual(node, changed) {
-		if changed, err = a.api.CoreV1().Nodes().Update(ctx, changed, update); err != nil {
+		if changed, err = a.api.nodes().Update(ctx, changed, update); err != nil {
 			return err
 		}
 	}
 	before := changed.DeepCopy()
 	if a.fillStatus(changed, k); !equality.Semantic.DeepEqual(before.Status, changed.Status) {
-		if changed, err = a.api.CoreV1().Nodes().UpdateStatus(ctx, changed, update); err != nil {
+		if changed, err = a.api.nodes().UpdateStatus(ctx, changed, update); err != nil {
 			return err
 		}
 	}
@@ -100,7 +100,7 @@ func (a *Agent) cordon(ctx context.Context, node *corev1.Node) error {
 	changed := node.DeepCopy()
 	changed.Spec.Unschedulable = true
 	changed.Annotations[cordoned] = "true"
-	_, err := a.api.CoreV1().Nodes().Update(ctx, changed, update)
+	_, err := a.api.nodes().Update(ctx, changed, update)
 	return err
 }
 
@@ -210,7 +210,7 @@ func (a *Agent) loseNode(ctx context.Context, node *corev1.Node) error {
 	if equality.Semantic.DeepEqual(node.Status, changed.Status) {
 		return nil
 	}
-	_, err := a.api.CoreV1().Nodes().UpdateStatus(ctx, changed, update)
+	_, err := a.api.nodes().UpdateStatus(ctx, changed, update)
 	return err
 }
 
@@ -226,7 +226,7 @@ func (a *Agent) losePods(ctx context.Context, node string) error {
 				condition.Status, condition.LastTransitionTime = corev1.ConditionFalse, metav1.Now()
 			}
 		}
-		if _, updateErr := a.api.CoreV1().Pods(pod.Namespace).UpdateStatus(ctx, changed, update); !errors.IsNotFound(updateErr) {
+		if _, updateErr := a.api.pods(pod.Namespace).UpdateStatus(ctx, changed, update); !errors.IsNotFound(updateErr) {
 			first(&err, updateErr)
 		}
 	}
@@ -257,7 +257,7 @@ func (a *Agent) renewLease(ctx context.Context, name string) error {
 	}
 	now := metav1.NewMicroTime(time.Now())
 	seconds := int32(40)
-	leases := a.api.CoordinationV1().Leases("kube-node-lease")
+	leases := a.api.leases("kube-node-lease")
 	lease, err := leases.Get(ctx, name, metav1.GetOptions{})
 	if errors.IsNotFound(err) {
 		lease = &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: name},

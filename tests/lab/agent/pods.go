@@ -57,7 +57,7 @@ func (a *Agent) finishPod(ctx context.Context, pod *corev1.Pod, k *Kubelet) erro
 		return nil
 	}
 	now := int64(0)
-	return a.api.CoreV1().Pods(pod.Namespace).Delete(ctx, pod.Name,
+	return a.api.pods(pod.Namespace).Delete(ctx, pod.Name,
 		metav1.DeleteOptions{GracePeriodSeconds: &now, Preconditions: metav1.NewUIDPreconditions(string(pod.UID))})
 }
 
@@ -77,8 +77,7 @@ func (a *Agent) bindPod(ctx context.Context, pod *corev1.Pod, load map[string]in
 		return nil
 	}
 	load[best]++
-	return a.api.CoreV1().Pods(pod.Namespace).Bind(ctx, &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: pod.Name, UID: pod.UID},
-		Target: corev1.ObjectReference{Kind: "Node", Name: best}}, create)
+	return a.api.bind(ctx, pod, best)
 }
 
 func fits(pod *corev1.Pod, node *corev1.Node) bool {
@@ -135,7 +134,7 @@ func (a *Agent) runPod(ctx context.Context, pod *corev1.Pod, k *Kubelet) error {
 	if equality.Semantic.DeepEqual(pod.Status, changed.Status) {
 		return nil
 	}
-	_, err := a.api.CoreV1().Pods(pod.Namespace).UpdateStatus(ctx, changed, update)
+	_, err := a.api.pods(pod.Namespace).UpdateStatus(ctx, changed, update)
 	return err
 }
 

@@ -39,7 +39,7 @@ func (a *Agent) syncStaticPods(ctx context.Context, kubelets map[string]*Kubelet
 
 // syncStaticPod replaces a mirror pod whose config changed, as kubelets do.
 func (a *Agent) syncStaticPod(ctx context.Context, node *corev1.Node, k *Kubelet, component string) error {
-	pods := a.api.CoreV1().Pods("kube-system")
+	pods := a.api.pods("kube-system")
 	wanted := k.StaticPods[component]
 	pod, err := a.pods.Pods("kube-system").Get(component + "-" + k.Name)
 	if err == nil {
@@ -81,7 +81,7 @@ func (a *Agent) startMirror(ctx context.Context, pod *corev1.Pod, k *Kubelet) er
 	pod.Status.StartTime, pod.Status.HostIP, pod.Status.PodIP = &now, k.IP, k.IP
 	pod.Status.HostIPs, pod.Status.PodIPs = []corev1.HostIP{{IP: k.IP}}, []corev1.PodIP{{IP: k.IP}}
 	fillPodStatus(pod, false)
-	_, err := a.api.CoreV1().Pods(pod.Namespace).UpdateStatus(ctx, pod, update)
+	_, err := a.api.pods(pod.Namespace).UpdateStatus(ctx, pod, update)
 	if errors.IsConflict(err) || errors.IsNotFound(err) {
 		return nil
 	}
