@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 tbx=$(readlink -f "$1")
 recordings=$PWD/tests/recorded/talosctl-releases
-scripts/lab_tools.sh default recording
+scripts/lab_tools.sh lab
 bin=$(scripts/lab_tools.sh print)
 folder=$(mktemp -d)
 lab=

@@ -118,9 +118,6 @@ var effects = map[string]bool{"apply-insecure": true, "bootstrap": true, "apply-
 
 func TestAnswersAreTheRecordedOnes(t *testing.T) {
 	b := newBench(t, 2)
-	if _, err := os.Stat(filepath.Join(b.tools, recorder)); err != nil {
-		t.Skip(recorder + " is not built: scripts/lab_tools.sh recording")
-	}
 	b.recordedConfigs()
 	b.add("cp-1", 11)
 	for _, r := range readRecordings(t, recorded, "## emulator") {

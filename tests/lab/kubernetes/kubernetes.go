@@ -129,7 +129,7 @@ func (k *Kubernetes) launch(ctx context.Context) error {
 		}
 	}
 	client, peer := fmt.Sprintf("http://127.0.0.1:%d", k.etcdPort), fmt.Sprintf("http://127.0.0.1:%d", peerPort)
-	if err := k.run(ctx, "etcd", "--name=lab", "--data-dir="+k.path("etcd"), "--log-level=warn", "--unsafe-no-fsync",
+	if err := k.run(ctx, "etcd-3.4", "--name=lab", "--data-dir="+k.path("etcd"), "--log-level=warn", "--unsafe-no-fsync",
 		"--listen-client-urls="+client, "--advertise-client-urls="+client, "--listen-peer-urls="+peer,
 		"--initial-advertise-peer-urls="+peer, "--initial-cluster=lab="+peer); err != nil {
 		return err
@@ -236,7 +236,7 @@ func (k *Kubernetes) Restore(snapshot string) error {
 	if err := os.RemoveAll(data); err != nil {
 		return err
 	}
-	out, err := exec.Command(filepath.Join(k.Tools, "etcdutl"), "snapshot", "restore", snapshot, "--data-dir="+data,
+	out, err := exec.Command(filepath.Join(k.Tools, "etcdctl-3.4"), "snapshot", "restore", snapshot, "--data-dir="+data,
 		"--name=lab", "--initial-cluster=lab=http://127.0.0.1:1", "--initial-advertise-peer-urls=http://127.0.0.1:1").CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("restoring the snapshot: %w: %s", err, out)

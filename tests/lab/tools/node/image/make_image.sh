@@ -32,11 +32,11 @@ dpkg -x "$kernel"_*.deb kernel
 release=$(ls kernel/usr/lib/modules)
 ln -s usr/lib kernel/lib
 depmod -b kernel "$release"
-# The files of all modules that are wanted, each after those that it needs.
+# Lists the files of the wanted kernel modules, each after the modules that it needs.
 xargs -n 1 modprobe -d kernel -S "$release" --show-depends <"$here/modules.txt" 2>/dev/null |
   awk '$1 == "insmod" && !seen[$2]++ { print $2 }' >modules
 
-# --- the kubelet's image: it calls these ---
+# --- the programs that the kubelet calls, and their libraries, for its image ---
 mkdir -p kubelet/{etc,run,usr/bin,var}
 printf 'root:x:0:0::/:/bin/false\nnobody:x:65534:65534::/:/bin/false\n' >kubelet/etc/passwd
 ln -s usr/bin kubelet/bin
@@ -47,7 +47,7 @@ for program in mount umount nsenter findmnt blkid lsblk; do
   cp "$file" kubelet/usr/bin/
 done
 cp root/bin/busybox kubelet/usr/bin/sh
-cp -r --parents root/lib64 root/lib/x86_64-linux-gnu/{ld-*,lib{c,mount,blkid,selinux,pcre2-8,smartcols,tinfo,udev}.so*} kubelet/ 2>/dev/null || true
+cp -r --parents root/lib64 root/lib/x86_64-linux-gnu/{ld-*,lib{c,pthread,resolv,mount,blkid,selinux,pcre2-8,smartcols,tinfo,udev}.so*} kubelet/ 2>/dev/null || true
 cp -r --parents root/usr/lib/x86_64-linux-gnu/lib{mount,blkid,selinux,pcre2-8,smartcols,udev}.so* kubelet/ 2>/dev/null || true
 cp -r kubelet/root/. kubelet/ && rm -r kubelet/root
 tar --owner=0 --group=0 -C kubelet -cf kubelet_tools.tar .
@@ -101,7 +101,7 @@ for name in poweroff shutdown dashboard; do ln -f usr/bin/init "usr/bin/$name"; 
 install "$tools/containerd" "$tools/containerd-shim-runc-v2" usr/bin/
 mv usr/lib/cni/{bridge,loopback,host-local,portmap} opt/cni/bin/
 rm -rf usr/lib/cni
-# Only modules that are loaded anyway: udev would try each other one that fits, which takes long under emulation.
+# Keep only the modules that are loaded anyway: udev would try every other one that fits, which is slow under emulation.
 mkdir -p "usr/lib/modules/$release"
 cp "$work/kernel/usr/lib/modules/$release"/modules.{builtin,builtin.modinfo,order} "usr/lib/modules/$release/"
 while read -r file; do install -D -m 644 "$work/${file#"$work/"}" "usr/lib/modules/$release/kernel/${file#*/kernel/*/kernel/}"; done <"$work/modules"
