@@ -7,6 +7,7 @@
 #include <istream>
 #include <ostream>
 
+#include "specs/base/plain_text.h"
 #include "specs/base/text_layout.h"
 #include "specs/text/fitted_problems.h"
 
@@ -76,9 +77,7 @@ std::optional<std::string> ask(const Streams& streams, std::string_view question
     streams.err << "\n" << std::flush;
     return {};
   }
-  const std::size_t first = line.find_first_not_of(" \t\r");
-  if (first == std::string::npos) return std::string();
-  return line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
+  return std::string(trimmed(line));
 }
 
 bool can_confirm(const Streams& streams) {

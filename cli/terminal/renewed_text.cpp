@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "specs/base/plain_text.h"
 #include "specs/base/text_layout.h"
 
 namespace tbx {
@@ -15,22 +16,13 @@ constexpr std::string_view wrap_wide_lines = "\x1b[?7h";
 constexpr std::string_view clear_rest_of_line = "\x1b[K";
 constexpr std::string_view clear_rest_of_screen = "\x1b[J";
 
-std::vector<std::string> lines_of(std::string_view text) {
-  std::vector<std::string> lines;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    lines.emplace_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return lines;
-}
-
 }  // namespace
 
 std::string RenewedText::next(std::string_view text, std::size_t rows) {
   constexpr std::size_t fewest_lines = 3;
   const std::size_t most_lines = std::max(rows, fewest_lines + 1) - 1;  // the cursor stands below the text
-  std::vector<std::string> lines = lines_of(text);
+  const std::vector<std::string_view> whole = split_lines(text);
+  std::vector<std::string> lines(whole.begin(), whole.end());
   if (lines.size() > most_lines) {
     const std::size_t left_out = lines.size() - most_lines + 1;
     lines.resize(most_lines - 1);

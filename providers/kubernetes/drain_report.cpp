@@ -8,6 +8,7 @@
 
 #include "providers/kubernetes/kubectl_json.h"
 #include "specs/base/json_place.h"
+#include "specs/base/plain_text.h"
 #include "specs/base/some_of.h"
 
 namespace tbx {
@@ -15,16 +16,6 @@ namespace tbx {
 namespace {
 
 constexpr std::size_t most_named = 3;
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    std::size_t end = std::min(text.find('\n'), text.size());
-    lines.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return lines;
-}
 
 /// The text between quotation marks behind `start`.
 std::optional<std::string_view> quoted_behind(std::string_view line, std::string_view start) {
@@ -84,7 +75,7 @@ std::vector<std::string> budgets_of(const std::vector<std::string>& pods, const 
 
 DrainReport parse_drain_report(std::string_view stderr_text) {
   DrainReport report;
-  for (std::string_view line : lines_of(stderr_text)) {
+  for (std::string_view line : split_lines(stderr_text)) {
     if (line.starts_with("error when evicting pods/") &&
         (line.find("disruption budget") != std::string_view::npos ||
          line.find("global timeout reached") != std::string_view::npos)) {

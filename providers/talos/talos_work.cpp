@@ -3,17 +3,9 @@
 #include <fmt/format.h>
 
 #include "engine/facts/ownership.h"
+#include "specs/base/plain_text.h"
 
 namespace tbx {
-
-namespace {
-
-std::string trimmed(const std::string& text) {
-  std::size_t end = text.find_last_not_of(" \r\n");
-  return end == std::string::npos ? "" : text.substr(0, end + 1);
-}
-
-}  // namespace
 
 Result<NodeReach> machine_reach(const TalosWork& work, const Observed& found, const std::string& node) {
   const Machine* machine = our_machine(found, work.context.spec, node);
@@ -64,7 +56,7 @@ Result<std::string> boot_id(const TalosWork& work, const NodeReach& node) {
     return tl::unexpected(text.error().error);
   }
   // An interrupted call may exit with 0 and print nothing.
-  std::string id = trimmed(*text);
+  std::string id(trimmed(*text));
   if (id.empty()) {
     return failure(ErrorKind::malformed_answer,
                    fmt::format("{} did not report its boot ID, so tbx can't tell whether it has restarted", node.node));

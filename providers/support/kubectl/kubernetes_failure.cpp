@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "providers/support/tools/redact.h"
+#include "specs/base/plain_text.h"
 
 namespace tbx {
 
@@ -107,12 +108,6 @@ std::string_view what_to_do(Trouble trouble) {
   }
 }
 
-std::string_view trimmed(std::string_view text) {
-  std::size_t start = text.find_first_not_of(" \t\r\n");
-  if (start == std::string_view::npos) return {};
-  return text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
-}
-
 /// Lines that kubectl or Helm print beside the error.
 bool is_aside(std::string_view line) {
   return line.empty() || line.starts_with("Warning: ") || line.starts_with("level=") || is_log_line(line);
@@ -121,10 +116,8 @@ bool is_aside(std::string_view line) {
 /// The important lines; all lines if there are no important ones.
 std::string without_asides(std::string_view text) {
   std::string kept;
-  for (std::string_view rest = text; !rest.empty();) {
-    std::size_t end = std::min(rest.find('\n'), rest.size());
-    std::string_view line = trimmed(rest.substr(0, end));
-    rest.remove_prefix(std::min(end + 1, rest.size()));
+  for (std::string_view line : split_lines(text)) {
+    line = trimmed(line);
     if (!is_aside(line)) {
       kept += kept.empty() ? "" : "\n";
       kept += line;

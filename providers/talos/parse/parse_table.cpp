@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "specs/base/plain_text.h"
+
 namespace tbx {
 
 namespace {
@@ -12,18 +14,6 @@ struct Column {
   std::string_view name;
   std::size_t start = 0;
 };
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    std::size_t end = text.find('\n');
-    std::string_view line = text.substr(0, end);
-    if (line.ends_with('\r')) line.remove_suffix(1);
-    lines.push_back(line);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
-  return lines;
-}
 
 /// Column names are at least two spaces apart; a single space is part of a name ("PEER URLS").
 std::vector<Column> columns_of(std::string_view header) {
@@ -37,12 +27,6 @@ std::vector<Column> columns_of(std::string_view header) {
   return columns;
 }
 
-std::string_view without_blanks(std::string_view text) {
-  std::size_t start = text.find_first_not_of(' ');
-  if (start == std::string_view::npos) return {};
-  return text.substr(start, text.find_last_not_of(' ') - start + 1);
-}
-
 /// A cell that reaches into the next column means that the row does not belong to this header.
 bool fits(std::string_view line, const std::vector<Column>& columns) {
   return std::ranges::all_of(columns, [&](const Column& column) {
@@ -53,13 +37,16 @@ bool fits(std::string_view line, const std::vector<Column>& columns) {
 std::string cell_of(std::string_view line, const std::vector<Column>& columns, std::size_t index) {
   std::size_t start = std::min(columns[index].start, line.size());
   std::size_t end = index + 1 < columns.size() ? std::min(columns[index + 1].start, line.size()) : line.size();
-  return std::string(without_blanks(line.substr(start, end - start)));
+  return std::string(trimmed(line.substr(start, end - start), " "));
 }
 
 }  // namespace
 
 Result<TableRows> parse_table(std::string_view output, const std::vector<std::string_view>& wanted) {
-  std::vector<std::string_view> lines = lines_of(output);
+  std::vector<std::string_view> lines = split_lines(output);
+  for (std::string_view& line : lines) {
+    if (line.ends_with('\r')) line.remove_suffix(1);
+  }
   std::vector<Column> columns = lines.empty() ? std::vector<Column>{} : columns_of(lines.front());
   std::vector<std::size_t> places;
   for (std::string_view name : wanted) {
@@ -72,7 +59,7 @@ Result<TableRows> parse_table(std::string_view output, const std::vector<std::st
   }
   TableRows rows;
   for (std::size_t i = 1; i < lines.size(); ++i) {
-    if (without_blanks(lines[i]).empty()) continue;
+    if (trimmed(lines[i], " ").empty()) continue;
     if (!fits(lines[i], columns)) {
       return failure(ErrorKind::malformed_answer,
                      "tbx can't read talosctl's answer: the rows of a table don't match its header");

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "providers/support/tools/redact.h"
+#include "specs/base/plain_text.h"
 #include "specs/ip.h"
 
 namespace tbx {
@@ -63,12 +64,6 @@ constexpr std::array<Meaning, 41> meanings = {{
     {"unknown command", TalosTrouble::usage, ErrorKind::rejected},
     {"unknown shorthand flag", TalosTrouble::usage, ErrorKind::rejected},
 }};
-
-std::string_view trimmed(std::string_view text) {
-  std::size_t start = text.find_first_not_of(" \t\r\n");
-  if (start == std::string_view::npos) return {};
-  return text.substr(start, text.find_last_not_of(" \t\r\n") - start + 1);
-}
 
 /// A newer talosctl warns about older nodes with each call. That is not an error.
 std::string without_version_warnings(std::string text) {

@@ -9,6 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/rules/policy.h"
+#include "specs/base/plain_text.h"
 #include "tests/support/places.h"
 #include "tests/support/worlds/converged_world.h"
 
@@ -322,19 +323,11 @@ std::string answer(const Case& asked, const Change* change) {
                            : text + "allowed\n";
 }
 
-std::vector<std::string> lines_of(const std::string& text) {
-  std::vector<std::string> lines;
-  for (std::size_t begin = 0; begin < text.size(); begin = text.find('\n', begin) + 1) {
-    lines.push_back(text.substr(begin, text.find('\n', begin) - begin));
-  }
-  return lines;
-}
-
 /// The lines of `from` that `other` has not, each behind `sign`.
 std::string only_in(const std::string& from, const std::string& other, char sign) {
-  const std::vector<std::string> others = lines_of(other);
+  const std::vector<std::string_view> others = split_lines(other);
   std::string text;
-  for (const std::string& line : lines_of(from)) {
+  for (const std::string_view line : split_lines(from)) {
     if (std::ranges::find(others, line) == others.end()) text += fmt::format("    {} {}\n", sign, line);
   }
   return text;
@@ -348,7 +341,7 @@ std::string text_of(const Case& asked, const std::vector<Change>& changes) {
     const std::string otherwise = answer(asked, &change);
     if (otherwise == as_it_is) continue;
     // Of one that is refused now, only why.
-    const bool ends_alike = lines_of(otherwise).back() == lines_of(as_it_is).back();
+    const bool ends_alike = split_lines(otherwise).back() == split_lines(as_it_is).back();
     text += fmt::format("  {}\n{}{}", change.name, ends_alike ? only_in(as_it_is, otherwise, '-') : "",
                         only_in(otherwise, as_it_is, '+'));
   }

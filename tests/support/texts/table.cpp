@@ -4,16 +4,9 @@
 #include <iomanip>
 #include <sstream>
 
+#include "specs/base/plain_text.h"
+
 namespace tbx::test {
-
-namespace {
-
-std::string trimmed(const std::string& text) {
-  const std::size_t first = text.find_first_not_of(' ');
-  return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(' ') - first + 1);
-}
-
-}  // namespace
 
 std::vector<std::vector<std::string>> rows_of_table(const std::filesystem::path& file) {
   std::ifstream stream(file);
@@ -26,7 +19,7 @@ std::vector<std::vector<std::string>> rows_of_table(const std::filesystem::path&
     } else if (is_below) {
       std::vector<std::string> cells;
       std::istringstream text(line.substr(1));
-      for (std::string cell; std::getline(text, cell, '|');) cells.push_back(trimmed(cell));
+      for (std::string cell; std::getline(text, cell, '|');) cells.emplace_back(trimmed(cell, " "));
       rows.push_back(std::move(cells));
     }
   }
@@ -37,7 +30,7 @@ std::vector<std::string> parts_of(const std::string& text, char mark) {
   std::vector<std::string> parts;
   std::istringstream stream(text);
   for (std::string part; std::getline(stream, part, mark);) {
-    if (!trimmed(part).empty()) parts.push_back(trimmed(part));
+    if (const std::string_view kept = trimmed(part, " "); !kept.empty()) parts.emplace_back(kept);
   }
   if (parts.empty()) parts.emplace_back();
   return parts;

@@ -1,0 +1,27 @@
+#include "specs/base/plain_text.h"
+
+#include <gtest/gtest.h>
+
+namespace tbx {
+namespace {
+
+TEST(PlainText, TheLastLineBreakBeginsNoFurtherLine) {
+  EXPECT_EQ(split_lines("a\nb\n"), (std::vector<std::string_view>{"a", "b"}));
+  EXPECT_EQ(split_lines("a\nb"), (std::vector<std::string_view>{"a", "b"}));
+  EXPECT_TRUE(split_lines("").empty());
+}
+
+TEST(PlainText, SplittingKeepsEmptyLinesAndCarriageReturns) {
+  EXPECT_EQ(split_lines("\na\r\n\n"), (std::vector<std::string_view>{"", "a\r", ""}));
+}
+
+TEST(PlainText, TrimmingRemovesBlanksOnlyAtBothEnds) {
+  EXPECT_EQ(trimmed(" \ta b\r\n"), "a b");
+  EXPECT_EQ(trimmed(" \r\n"), "");
+  EXPECT_EQ(trimmed(""), "");
+}
+
+TEST(PlainText, TrimmingRemovesOnlyTheGivenBlanks) { EXPECT_EQ(trimmed(" \ta\n ", " "), "\ta\n"); }
+
+}  // namespace
+}  // namespace tbx
