@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <sodium.h>
 
+#include "specs/base/base64.h"
 #include "specs/base/text_layout.h"
 
 namespace tbx {
@@ -75,9 +76,7 @@ std::string html_marks() {
 std::string script_digest(std::string_view script) {
   std::array<unsigned char, crypto_hash_sha256_BYTES> digest{};
   crypto_hash_sha256(digest.data(), reinterpret_cast<const unsigned char*>(script.data()), script.size());
-  std::array<char, sodium_base64_ENCODED_LEN(crypto_hash_sha256_BYTES, sodium_base64_VARIANT_ORIGINAL)> text{};
-  sodium_bin2base64(text.data(), text.size(), digest.data(), digest.size(), sodium_base64_VARIANT_ORIGINAL);
-  return fmt::format("sha256-{}", text.data());
+  return "sha256-" + to_base64({reinterpret_cast<const char*>(digest.data()), digest.size()});
 }
 
 std::string clock_text(double seconds) {

@@ -1,7 +1,5 @@
 #include "providers/helm/tool/helm_failure.h"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -12,6 +10,7 @@
 
 #include "providers/support/kubectl/kubernetes_failure.h"
 #include "providers/support/tools/redact.h"
+#include "specs/base/base64.h"
 #include "specs/secrets/mask.h"
 
 namespace tbx {
@@ -137,18 +136,10 @@ void collect_secrets(const json& values, const json& masked, std::vector<std::st
   }
 }
 
-std::string as_base64(const std::string& text) {
-  std::string encoded(sodium_base64_ENCODED_LEN(text.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
-  sodium_bin2base64(encoded.data(), encoded.size(), reinterpret_cast<const unsigned char*>(text.data()), text.size(),
-                    sodium_base64_VARIANT_ORIGINAL);
-  encoded.pop_back();
-  return encoded;
-}
-
 /// How Go and YAML may print a secret: quoted, in base64 as in a Secret, or line by line.
 std::vector<std::string> ways_to_print(const std::string& secret) {
   const std::string quoted = json(secret).dump();
-  std::vector<std::string> ways{secret, quoted.substr(1, quoted.size() - 2), as_base64(secret)};
+  std::vector<std::string> ways{secret, quoted.substr(1, quoted.size() - 2), to_base64(secret)};
   for (std::size_t start = 0; secret.find('\n') != std::string::npos && start < secret.size();) {
     const std::size_t end = std::min(secret.find('\n', start), secret.size());
     constexpr std::size_t shortest_line = 8;

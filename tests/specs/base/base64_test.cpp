@@ -12,6 +12,12 @@ TEST(Base64, GivesTheBytesThatATextStandsFor) {
   EXPECT_EQ(from_base64("AP8KgA=="), std::string("\0\xFF\n\x80", 4));
 }
 
+TEST(Base64, EncodingPadsAndUsesTheStandardAlphabet) {
+  EXPECT_EQ(to_base64(""), "");
+  EXPECT_EQ(to_base64("a"), "YQ==");
+  EXPECT_EQ(to_base64("\xFB\xFF"), "+/8=");
+}
+
 TEST(Base64, OverlooksLineEndsAndNothingElse) {
   EXPECT_EQ(from_base64("YW55\r\nIGNh cm5h\n"), "any carna");
   EXPECT_EQ(from_base64("YW55*"), std::nullopt);
