@@ -10,6 +10,7 @@
 #include <fmt/ranges.h>
 
 #include "engine/configs/config_merge.h"
+#include "specs/base/json_place.h"
 #include "specs/names.h"
 #include "specs/secrets/mask.h"
 
@@ -49,7 +50,7 @@ json patch_between(const json& before, const json& after) {
   both.update(after);
   json patch;
   for (const auto& [key, ignored] : both.items()) {
-    json below = patch_between(member_or_null(before, key), member_or_null(after, key));
+    json below = patch_between(at(before, {key}), at(after, {key}));
     if (!below.is_null()) patch[key] = std::move(below);
   }
   return patch;
@@ -104,8 +105,8 @@ std::string flow_text(const json& value) {
 std::vector<json> own_settings(const std::vector<json>& generated, const std::vector<json>& running) {
   std::vector<json> settings;
   for (const json& document : running) {
-    const auto same_kind = std::ranges::find(generated, member_or_null(document, "kind"),
-                                             [](const json& each) { return member_or_null(each, "kind"); });
+    const auto same_kind =
+        std::ranges::find(generated, at(document, {"kind"}), [](const json& each) { return at(each, {"kind"}); });
     if (same_kind == generated.end()) {
       settings.push_back(document);
     } else if (const json patch = patch_between(*same_kind, document); !document.contains("kind") && !patch.is_null()) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "specs/base/json_place.h"
 #include "specs/talos/talos_fields.h"
 
 namespace tbx {
@@ -38,14 +39,14 @@ std::string_view merged_by(std::string_view path) {
 
 json* item_to_merge(json& list, const json& item, std::string_view path) {
   std::string_view key = merged_by(path);
-  if (!key.empty() && member_or_null(item, key).is_null()) {
+  if (!key.empty() && at(item, {key}).is_null()) {
     key = path == "machine.network.interfaces" ? "deviceSelector" : "";
   }
   if (key.empty()) {
     return nullptr;
   }
-  const json wanted = member_or_null(item, key);
-  auto place = std::ranges::find_if(list, [&](const json& each) { return member_or_null(each, key) == wanted; });
+  const json wanted = at(item, {key});
+  auto place = std::ranges::find_if(list, [&](const json& each) { return at(each, {key}) == wanted; });
   return wanted.is_null() || place == list.end() ? nullptr : &*place;
 }
 
@@ -112,7 +113,7 @@ struct Deletion {
 json naming_part(const json& item) {
   constexpr std::array<std::string_view, 6> names{"name", "interface", "device", "path", "destination", "network"};
   for (std::string_view name : names) {
-    if (json value = member_or_null(item, name); value.is_string()) {
+    if (json value = at(item, {name}); value.is_string()) {
       return {{std::string(name), value}};
     }
   }
@@ -148,8 +149,7 @@ Target find_target(json& document, const Deletion& deletion) {
   }
   const std::string key = deletion.item.begin().key();
   const json& value = deletion.item.begin().value();
-  auto place = std::find_if(holder->begin(), holder->end(),
-                            [&](const json& each) { return member_or_null(each, key) == value; });
+  auto place = std::find_if(holder->begin(), holder->end(), [&](const json& each) { return at(each, {key}) == value; });
   return place == holder->end() ? Target{} : Target{holder, place};
 }
 
@@ -239,7 +239,7 @@ class Deleting {
 
 /// Kind and name; the first document has neither.
 std::string document_name(const json& document) {
-  return document.contains("kind") ? document["kind"].dump() + member_or_null(document, "name").dump() : "";
+  return document.contains("kind") ? document["kind"].dump() + at(document, {"name"}).dump() : "";
 }
 
 bool says_only_its_name(const json& document) {
@@ -249,11 +249,6 @@ bool says_only_its_name(const json& document) {
 }
 
 }  // namespace
-
-json member_or_null(const json& item, std::string_view key) {
-  auto place = item.is_object() ? item.find(std::string(key)) : item.end();
-  return place == item.end() ? json() : *place;
-}
 
 void merge_config_patch(std::vector<json>& config, json& patch) {
   auto same = std::ranges::find(config, document_name(patch), document_name);

@@ -3,13 +3,9 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <string_view>
 #include <vector>
 
 namespace tbx {
-
-/// The value of `key` in `item`. Null if the key is missing, or if `item` is not an object.
-nlohmann::json member_or_null(const nlohmann::json& item, std::string_view key);
 
 /// Merges one document of a patch into the documents of a config. Lists grow, but for those that Talos replaces or
 /// merges item by item; an empty text and a zero change nothing.

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "specs/base/json_place.h"
 #include "specs/edit/kubeconfig_text.h"
 #include "specs/text/encoding.h"
 
@@ -31,12 +32,12 @@ struct Present {
     has_cluster = text.find(clusters, entries.name).has_value();
     has_user = text.find(users, entries.name).has_value();
     has_context = text.find(contexts, entries.name).has_value();
-    is_cluster_ours = has_cluster && member_of(cluster, authority_key) == entries.authority;
-    is_context_ours = member_of(context, "cluster") == entries.name && member_of(context, "user") == entries.name &&
+    is_cluster_ours = has_cluster && at(cluster, {authority_key}) == entries.authority;
+    is_context_ours = at(context, {"cluster"}) == entries.name && at(context, {"user"}) == entries.name &&
                       (is_cluster_ours || !has_cluster);
     is_user_ours =
-        has_user && (member_of(user, certificate_key) == entries.certificate || (is_cluster_ours && is_context_ours));
-    has_certificate = member_of(user, certificate_key).is_string() && member_of(user, private_key).is_string();
+        has_user && (at(user, {certificate_key}) == entries.certificate || (is_cluster_ours && is_context_ours));
+    has_certificate = at(user, {certificate_key}).is_string() && at(user, {private_key}).is_string();
   }
 
   bool has_cluster = false;
@@ -78,14 +79,15 @@ bool refresh(KubeconfigText& text, const KubeconfigEntries& entries, const Prese
 
 /// Whether another context uses this cluster or user.
 bool is_needed(const KubeconfigText& text, const char* what, const std::string& name) {
-  return std::ranges::any_of(member_of(text.value(), contexts),
-                             [&](const json& each) { return member_of(member_of(each, "context"), what) == name; });
+  return std::ranges::any_of(at(text.value(), {contexts}), [&](const json& each) {
+    return at(each, {"context", what}) == name;
+  });
 }
 
 bool remove(KubeconfigText& text, const KubeconfigEntries& entries, const Present& present) {
   const std::string& name = entries.name;
   if (present.is_context_ours) {
-    const bool is_current = member_of(text.value(), "current-context") == name;
+    const bool is_current = at(text.value(), {"current-context"}) == name;
     if (!text.remove(contexts, *text.find(contexts, name))) return false;
     if (is_current && !text.set({"current-context"}, "")) return false;
   }
@@ -105,8 +107,8 @@ std::string_view foreign_entry(const Present& present) {
 /// The list that has two entries with this name, which kubectl refuses. Empty: none has.
 std::string_view list_with_twins(const KubeconfigText& text, const std::string& name) {
   for (const std::string_view list : {clusters, contexts, users}) {
-    const auto has_name = [&](const json& item) { return member_of(item, "name") == name; };
-    if (std::ranges::count_if(member_of(text.value(), list), has_name) > 1) return list;
+    const auto has_name = [&](const json& item) { return at(item, {"name"}) == name; };
+    if (std::ranges::count_if(at(text.value(), {list}), has_name) > 1) return list;
   }
   return "";
 }
@@ -117,8 +119,8 @@ tl::expected<KubeconfigEntries, std::string> entries_of_one_cluster(std::string_
   const auto text = decode_text(bytes).and_then(KubeconfigText::open);
   if (!text) return tl::unexpected(text.error());
   const auto only = [&](std::string_view list, const char* section, const char* key) {
-    const json& items = member_of(text->value(), list);
-    const json& value = items.size() == 1 ? member_of(member_of(items.front(), section), key) : member_of({}, "");
+    const json& items = at(text->value(), {list});
+    const json value = items.size() == 1 ? at(items.front(), {section, key}) : json();
     return value.is_string() ? value.get<std::string>() : std::string();
   };
   KubeconfigEntries entries{.name = std::move(name),

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "specs/base/json_place.h"
 #include "specs/text/document.h"
 
 namespace tbx {
@@ -47,19 +48,12 @@ std::string item_lines(const json& item, const std::string& indent, std::string_
 
 bool is_kubeconfig(const json& value) {
   const auto is_list = [&](std::string_view list) {
-    return member_of(value, list).is_array() || member_of(value, list).is_null();
+    return at(value, {list}).is_array() || at(value, {list}).is_null();
   };
   return value.is_object() && is_list(kubeconfig_clusters) && is_list(kubeconfig_users) && is_list(kubeconfig_contexts);
 }
 
 }  // namespace
-
-const json& member_of(const json& value, std::string_view key) {
-  static const json none;
-  if (!value.is_object()) return none;
-  const auto found = value.find(key);
-  return found == value.end() ? none : *found;
-}
 
 tl::expected<KubeconfigText, std::string> KubeconfigText::open(std::string text) {
   auto read = read_text(text);
@@ -74,14 +68,15 @@ tl::expected<KubeconfigText, std::string> KubeconfigText::open(std::string text)
 }
 
 std::optional<std::size_t> KubeconfigText::find(std::string_view list, const std::string& name) const {
-  const json& items = member_of(value(), list);
-  const auto found = std::ranges::find_if(items, [&](const json& item) { return member_of(item, "name") == name; });
+  const json& items = at(value(), {list});
+  const auto found = std::ranges::find_if(items, [&](const json& item) { return at(item, {"name"}) == name; });
   return found == items.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - items.begin()));
 }
 
 const json& KubeconfigText::entry(std::string_view list, const std::string& name) const {
   const auto place = find(list, name);
-  return place ? member_of(member_of(value(), list)[*place], section_of(list)) : member_of({}, "");
+  static const json none;
+  return place ? at(at(value(), {list})[*place], {section_of(list)}) : none;
 }
 
 bool KubeconfigText::set(const MemberPath& path, const std::string& wanted) {

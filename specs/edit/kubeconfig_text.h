@@ -19,9 +19,6 @@ inline constexpr std::string_view kubeconfig_clusters = "clusters";
 inline constexpr std::string_view kubeconfig_users = "users";
 inline constexpr std::string_view kubeconfig_contexts = "contexts";
 
-/// Null if there is none.
-const nlohmann::json& member_of(const nlohmann::json& value, std::string_view key);
-
 /// After each step, the text is read again. If anything but the wanted value has changed, the step returns false, and
 /// the text stays as it was.
 class KubeconfigText {

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "specs/addons/chart_reference.h"
+#include "specs/base/json_place.h"
 
 namespace tbx {
 namespace {
@@ -50,16 +51,10 @@ bool names_a_file_or_host(const std::string& ending) {
   return std::ranges::binary_search(endings, ending);
 }
 
-/// The known default below a key, from the chart or from tbx. Null: unknown.
-const json& known_below(const json& known, const std::string& key) {
-  static const json nothing;
-  return known.is_object() && known.contains(key) ? known[key] : nothing;
-}
-
 /// Whether the user meant the key as a path. `known`: the known defaults at the same place. At the top level, charts
 /// use keys with dots only for files.
 bool is_meant_as_path(const std::vector<std::string>& steps, const json& value, const json& known, bool is_at_top) {
-  if (known_below(known, steps.front()).is_object()) return true;
+  if (at(known, {steps.front()}).is_object()) return true;
   const bool may_be_text_of_file =
       value.is_string() && value.get_ref<const std::string&>().find('\n') != std::string::npos;
   return is_at_top && value.is_primitive() && !may_be_text_of_file && !names_a_file_or_host(steps.back());
@@ -75,8 +70,8 @@ void check_dots(Loading& loading, const WrittenValues& written, const json& valu
       warn_at(loading, written, at,
               fmt::format("Helm does not split {} at the dots, so the chart ignores it: write {}", in_quotes(key),
                           nested(steps)));
-    } else if (member.is_object() && known_below(known, key).is_object()) {
-      check_dots(loading, written, member, at, known_below(known, key));
+    } else if (member.is_object() && tbx::at(known, {key}).is_object()) {
+      check_dots(loading, written, member, at, tbx::at(known, {key}));
     }
   }
 }

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "providers/support/tools/local_tools.h"
+#include "specs/base/json_place.h"
 #include "specs/edit/kubeconfig_entries.h"
 #include "specs/edit/kubeconfig_text.h"
 #include "specs/text/encoding.h"
@@ -99,9 +100,9 @@ json value_of(const std::string& bytes) { return KubeconfigText::open(decode_tex
 json as_used(const std::string& bytes) {
   json value = value_of(bytes);
   for (const char* list : {"clusters", "users", "contexts"}) {
-    if (member_of(value, list).is_null()) value[list] = json::array();
+    if (at(value, {list}).is_null()) value[list] = json::array();
   }
-  if (member_of(value, "current-context").is_null()) value["current-context"] = "";
+  if (at(value, {"current-context"}).is_null()) value["current-context"] = "";
   return value;
 }
 

@@ -6,6 +6,7 @@
 #include <cctype>
 #include <charconv>
 
+#include "specs/base/json_place.h"
 #include "specs/embedded.h"
 
 namespace tbx {
@@ -29,11 +30,6 @@ std::string command_text(std::string_view script) {
     }
   }
   return code;
-}
-
-std::string text_of(const json& object, const char* key) {
-  const auto found = object.find(key);
-  return found != object.end() && found->is_string() ? found->get<std::string>() : std::string{};
 }
 
 /// It comes as text, as all of a failure does.
@@ -66,12 +62,12 @@ std::string code_in(std::string_view message) {
 }
 
 PowerShellFailure failure_of(const json& error) {
-  const std::string message = text_of(error, "message");
+  const std::string message = text_at(error, {"message"});
   std::string code = code_in(message);
   // Errors of files have theirs there alone: one of Windows, such as a file that somebody holds.
-  if (const std::string own = text_of(error, "hresult"); code.empty() && own.starts_with("0x8007")) code = own;
-  return {text_of(error, "id"), text_of(error, "category"), message, std::move(code),
-          number_of(text_of(error, "line"))};
+  if (const std::string own = text_at(error, {"hresult"}); code.empty() && own.starts_with("0x8007")) code = own;
+  return {text_at(error, {"id"}), text_at(error, {"category"}), message, std::move(code),
+          number_of(text_at(error, {"line"}))};
 }
 
 /// The name of the first argument with bytes that are not UTF-8.
