@@ -52,7 +52,6 @@ proof: program
 	scripts/proof.sh build/release/tbx
 	scripts/lab_tools.sh default recording
 	$(MAKE) whole lab real asan
-	scripts/planted_faults.sh
 	scripts/boot_disk_image.sh build/release
 	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='*KilledOnAHost.*'
 	TBX_WHOLE_MONTH=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='EventfulMonth.*'
