@@ -34,7 +34,7 @@ Status open_in_browser(const std::string& address) {
   if (!is_set("DISPLAY") && !is_set("WAYLAND_DISPLAY")) return failure(ErrorKind::unreachable, "there is no display");
   const std::filesystem::path program = find_in_path("xdg-open");
   if (program.empty()) return failure(ErrorKind::unreachable, "xdg-open is not installed");
-  // The browser may run as its child for hours: it gets its own session, and writes nothing to this terminal.
+  // The browser may run for hours as a child of xdg-open, so xdg-open gets its own session and no terminal.
   posix_spawn_file_actions_t files;
   posix_spawnattr_t attributes;
   posix_spawn_file_actions_init(&files);

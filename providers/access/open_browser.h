@@ -1,4 +1,4 @@
-// The user's browser.
+// Opens an address in the user's browser.
 #pragma once
 
 #include <string>
@@ -7,8 +7,7 @@
 
 namespace tbx {
 
-/// Opens an address there, without waiting. Error `unreachable`: this session has no display, or there is no program
-/// that opens addresses.
+/// Does not wait for the browser. Error `unreachable`: this session has no display, or no program opens addresses.
 Status open_in_browser(const std::string& address);
 
 }  // namespace tbx

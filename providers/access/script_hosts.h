@@ -1,4 +1,4 @@
-// Lines that PowerShell scripts wrote into the hosts file for a cluster's dashboards.
+// Finds the lines that PowerShell scripts wrote into the hosts file for a cluster's dashboards.
 #pragma once
 
 #include <string_view>
@@ -8,7 +8,8 @@
 
 namespace tbx {
 
-/// Those that end in the comment of such scripts, by address, in the order of the text. All others are somebody else's.
+/// Returns the lines that end in the scripts' comment, grouped by address, in the order of the text. All other lines
+/// belong to somebody else.
 std::vector<ScriptHosts> read_script_hosts(std::string_view text);
 
 }  // namespace tbx

@@ -27,7 +27,7 @@ constexpr char between_files = ':';
 constexpr std::array homes{"HOME"};
 #endif
 
-/// How often another program may change the file between reading and writing.
+/// How often tbx tries the edit if another program changes the file between reading and writing.
 constexpr int merge_attempts = 5;
 
 std::vector<fs::path> paths_in(std::string_view list, char separator) {
@@ -170,7 +170,7 @@ std::vector<Error> MergedEntries::follow() const {
   if (files_.empty()) return errors;
   const auto now = own_entries(folder_, cluster_);
   const bool is_gone = !now && now.error().kind == ErrorKind::unreachable;
-  if (!now && !(is_gone && before_)) return errors;  // the cluster's own is damaged; the next apply writes it again
+  if (!now && !(is_gone && before_)) return errors;  // the cluster's kubeconfig is damaged; an apply rewrites it
   for (const fs::path& file : files_) {
     const auto done =
         edit_users_kubeconfig(file, now ? *now : *before_, now ? KubeconfigEdit::refresh : KubeconfigEdit::remove);

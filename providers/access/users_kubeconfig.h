@@ -1,4 +1,4 @@
-// The entries of a cluster in the user's own kubeconfig, and their updates.
+// Merges a cluster's entries into the user's own kubeconfig, and keeps them up to date.
 #pragma once
 
 #include <filesystem>
@@ -11,11 +11,11 @@
 
 namespace tbx {
 
-/// The first file in KUBECONFIG that is not the cluster's own, else ~/.kube/config, as for kubectl. The file may not
-/// exist yet. Empty: the user has no home folder. `folder`: of the cluster's files.
+/// Returns the first file in KUBECONFIG that is not the cluster's own, else ~/.kube/config, as kubectl does. The file
+/// may not exist yet. The path is empty if the user has no home folder. `folder` holds the cluster's files.
 std::filesystem::path users_kubeconfig(const std::filesystem::path& folder);
 
-/// Reads the cluster's own kubeconfig. Error `unreachable`: there is none yet.
+/// Reads the cluster's own kubeconfig. The error is `unreachable` if that file does not exist yet.
 Result<KubeconfigEntries> own_entries(const std::filesystem::path& folder, const std::string& cluster);
 
 /// Returns whether the file had to be changed. It is replaced in one step, keeps its mode, and is locked as kubectl
@@ -27,7 +27,7 @@ Result<bool> edit_users_kubeconfig(const std::filesystem::path& file, const Kube
 std::vector<std::filesystem::path> merged_into(const std::filesystem::path& folder);
 Status remember_merged_into(const std::filesystem::path& folder, const std::filesystem::path& file);
 
-/// Create it before a change of the cluster, and call `follow` after it.
+/// Create this object before a change of the cluster, and call `follow` after the change.
 class MergedEntries {
  public:
   MergedEntries(std::filesystem::path folder, std::string cluster);

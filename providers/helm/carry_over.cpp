@@ -18,13 +18,14 @@ using nlohmann::json;
 
 constexpr std::string_view plugin_name = "tbx-carry";
 
-/// Helm splits the command at spaces before it puts in variables, and paths may have spaces.
+/// The plugin gets its paths through variables: paths may have spaces, and Helm splits the command at spaces before it
+/// expands variables.
 constexpr const char* plugin =
     R"({"apiVersion": "v1", "type": "postrenderer/v1", "name": "tbx-carry", "version": "1.0.0", "runtime": "subprocess",
  "runtimeConfig": {"platformCommand": [{"command": "${TBX_PROGRAM}", "args": ["--carry-numbers", "${TBX_CARRIED}"]}]}}
 )";
 
-/// The object that the field is in, as the API has it; null where it is gone.
+/// Reads the live version of a rendered object from the API. Returns null if the object is gone.
 Result<json> live_object(const ReleaseWork& work, const json& rendered) {
   const ObjectName name = object_name(rendered);
   const json reference{{"apiVersion", rendered.value("apiVersion", "")},
@@ -35,7 +36,7 @@ Result<json> live_object(const ReleaseWork& work, const json& rendered) {
   call.input = list.dump();
   const auto output = work.tools.kubectl.run(call, work.tools.stop);
   if (!output) return tl::unexpected(output.error());
-  // Without its definition the object is gone, and the upgrade may bring both back.
+  // If the object's CRD is gone, the object is gone too, and the upgrade may bring both back.
   const bool has_kind = output->err.find("no matches for kind") == std::string::npos;
   if (output->exit_code != 0 && has_kind) {
     return tl::unexpected(classify_kubernetes_failure(output->err, "kubectl get").error);

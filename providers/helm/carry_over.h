@@ -1,4 +1,4 @@
-// An upgrade sets back what somebody else has changed. What the file accepts is carried over instead.
+// A Helm upgrade reverts what somebody else has changed. This file keeps the changes that the cluster file accepts.
 #pragma once
 
 #include <string>
@@ -10,18 +10,18 @@
 
 namespace tbx {
 
-/// How Helm is told to call tbx for the manifest.
+/// The arguments and variables that make Helm pass the manifest through tbx.
 struct PostRenderer {
   std::vector<std::string> arguments = {};
   ToolEnvironment environment = {};
 };
 
-/// What the file accepts of this release, as it lives now. Errors: what the API says.
+/// Returns the live values of this release's fields that the cluster file accepts. Errors come from the API.
 Result<std::vector<CarriedNumber>> numbers_to_carry(const ReleaseWork& work, const ReleaseRecord& record);
 
-/// For what the file accepts of this release, as it lives now; empty where there is nothing to carry. Helm 3 calls any
-/// program; Helm 4 calls plugins alone, so one is written into `folder`. Errors: what the API says, since without an
-/// answer the upgrade would set the numbers back.
+/// Returns a post-renderer that keeps those live values, or an empty one if there are none. Helm 3 calls any program,
+/// but Helm 4 calls only plugins, so this function writes a plugin into `folder`. An API error fails the call, since
+/// the upgrade would otherwise revert the numbers.
 Result<PostRenderer> post_renderer(const ReleaseWork& work, const ReleaseRecord& record, HelmVersion version,
                                    const PrivateWorkFolder& folder);
 

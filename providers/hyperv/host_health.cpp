@@ -20,9 +20,9 @@ namespace {
 
 using nlohmann::json;
 
-/// What one PowerShell each is asked: Hyper-V's module alone takes as long to load as all else to answer.
+/// Two PowerShells ask in parallel, because loading the Hyper-V module takes as long as all other questions together.
 const std::array<std::vector<std::string>, 2> health_parts{{{"windows", "network"}, {"hyperv"}}};
-/// On a cold computer the module alone may take longer than ten.
+/// On a cold computer, loading the Hyper-V module alone may take more than ten seconds.
 constexpr double health_deadline_seconds = 30;
 
 bool flag_at(const json& value, std::string_view key) { return at(value, {key}) == true; }
@@ -31,7 +31,7 @@ int count_at(const json& value, std::string_view key) { return static_cast<int>(
 
 std::int64_t mib_at(const json& value, std::string_view key) { return number_at(value, {key}) / mebibyte; }
 
-/// PowerShell makes one thing of a list of one in some places, and nothing of an empty one.
+/// PowerShell sometimes turns a list of one item into that item, and an empty list into nothing.
 template <class Item, class Read>
 std::vector<Item> items_at(const json& value, std::string_view key, const Read& read) {
   const json& found = at(value, {key});
@@ -48,12 +48,12 @@ std::vector<std::string> texts_at(const json& value, std::string_view key) {
   return items_at<std::string>(value, key, [](const json& each) { return text_at(each, {}); });
 }
 
-/// Windows writes them in capitals here and in small letters there.
+/// Returns the IDs in lower case, because Windows writes them in either case.
 std::vector<std::string> ids_at(const json& value, std::string_view key) {
   return items_at<std::string>(value, key, [](const json& each) { return lower_case(text_at(each, {})); });
 }
 
-/// Nothing where the script did not answer that question.
+/// Returns an empty optional if the script did not answer this question.
 template <class Read>
 auto part_at(const json& answer, std::string_view key, const Read& read) -> std::optional<decltype(read(answer))> {
   const json& part = at(answer, {key});
@@ -140,7 +140,7 @@ void read_hyperv(const json& answer, HostHealth& host) {
   });
 }
 
-/// The same for every part: without PowerShell there is one trouble, not several.
+/// Records why PowerShell failed. If PowerShell itself does not work, all parts fail alike, and that is reported once.
 void take_failure(const PowerShellError& error, const std::vector<std::string>& parts, HostHealth& host) {
   const ShellTrouble trouble = shell_trouble_of(error);
   if (trouble == ShellTrouble::none) {

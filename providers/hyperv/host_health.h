@@ -1,4 +1,4 @@
-// What the host tells of itself, for `tbx doctor`.
+// Asks the host about its state, for `tbx doctor`.
 #pragma once
 
 #include <functional>
@@ -14,18 +14,18 @@
 namespace tbx {
 
 struct HealthQuestion {
-  std::string folder;                 ///< of the cluster file: an absolute path of this machine
-  const ClusterSpec* spec = nullptr;  ///< null: the host alone
+  std::string folder;                 ///< the cluster file's folder, as an absolute path on this machine
+  const ClusterSpec* spec = nullptr;  ///< null to check only the host
 };
 
-/// `$args[0]` of scripts/doctor.ps1. `parts`: some of windows, network, hyperv.
+/// Builds `$args[0]` of scripts/doctor.ps1. `parts` holds any of windows, network and hyperv.
 nlohmann::json health_arguments(const HealthQuestion& question, const std::vector<std::string>& parts);
 
-/// Of that script's answer. What is missing in it is not known.
+/// Parses the answer of that script. Facts that the answer lacks stay unknown.
 HostHealth read_host_health(const nlohmann::json& answer);
 
-/// Asks for the parts at once, of PowerShells that `start` gives: one after the other they would take seconds. What
-/// fails is told in the answer.
+/// Asks for all parts in parallel, each in a PowerShell from `start`, because asking in turn would take seconds. The
+/// result also lists the checks that failed.
 HostHealth examine_host(const std::function<std::unique_ptr<PowerShell>()>& start, const HealthQuestion& question);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// What making images wants of others than Hyper-V. All of it happens on this machine.
+// The steps of making images that need no Hyper-V. They all run on this machine.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The switch that belongs to one cluster alone, the host's address there, and the nodes that move there or back.
+// Manages a cluster's own switch and the host's address on it, and moves nodes to that switch or back.
 #include <chrono>
 #include <map>
 #include <string>
@@ -15,7 +15,7 @@ namespace tbx {
 
 namespace {
 
-/// The next look has to see it, whichever nodes it is about.
+/// Runs the script and drops all cached observations, because a change of the switch concerns every node.
 Status change_switch(const HostWork& work, std::string_view script, const std::string& cluster,
                      nlohmann::json arguments) {
   Status changed = work.change(script, cluster, std::move(arguments));
@@ -28,7 +28,7 @@ Status connect_all(const HostWork& work, const ConnectNodes& op, bool is_own) {
                        {{"isOwn", is_own}, {"switchName", work.context.spec.hyperv.switch_name}});
 }
 
-/// Node addresses of those whose Talos answers now: after the move they have to answer there.
+/// Returns the nodes whose Talos answers now. After the move, they have to answer at their node addresses.
 std::map<std::string, std::string> answering_nodes(const HostWork& work) {
   const Observed& found = work.context.found;
   std::map<std::string, std::string> nodes;  // by node address
@@ -42,7 +42,7 @@ std::map<std::string, std::string> answering_nodes(const HostWork& work) {
   return nodes;
 }
 
-/// Tried with real nodes: they answer two seconds after their card got its new switch.
+/// Waits until the nodes answer at their node addresses. Real nodes answered two seconds after the change of switch.
 Status await_there(const HostWork& work, const ConnectNodes& op, std::map<std::string, std::string> nodes) {
   const std::chrono::duration<double> patience(deadline_of(op, work.context) / 5);
   const auto end = std::chrono::steady_clock::now() + patience;
@@ -65,7 +65,7 @@ Status perform(const HostWork& work, const ConnectNodes& op) {
   Status connected = connect_all(work, op, op.is_own);
   if (!connected) return connected;
   Status reached = await_there(work, op, nodes);
-  // Whoever stops tbx now leaves them where they are: the next apply finds them in either place.
+  // An interrupted run leaves the nodes where they are: the next apply finds them on either switch.
   if (reached || reached.error().kind == ErrorKind::cancelled) return reached;
   const Status back = connect_all(work, op, false);
   return back ? reached : back;
@@ -75,7 +75,7 @@ Status perform(const HostWork& work, const CreateSwitch& op) {
   Mark mark;
   mark.cluster = op.target;
   mark.cluster_id = work.cluster_id();
-  mark.node = op.target;  // a mark without one is none
+  mark.node = op.target;  // a mark without a node is not valid
   return change_switch(work, "switch-create", op.target, {{"mark", mark_text(mark)}});
 }
 

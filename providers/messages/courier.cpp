@@ -11,7 +11,7 @@ namespace tbx {
 
 namespace {
 
-/// Who needs a message no more, by its ID. Only of messages that somebody still lacks.
+/// Lists, by message ID, the receivers that need the message no more. A message leaves the list when none needs it.
 struct Deliveries {
   int version = 1;
   std::map<std::string, std::vector<std::string>> settled;
@@ -20,7 +20,7 @@ BOOST_DESCRIBE_STRUCT(Deliveries, (), (version, settled))
 
 std::filesystem::path deliveries_in(const std::filesystem::path& folder) { return folder / "deliveries.json"; }
 
-/// Without this file, or with a damaged one, somebody may get a message twice.
+/// If the file is missing or damaged, the list is empty, and a receiver may get a message twice.
 Deliveries read_deliveries(const std::filesystem::path& folder) {
   Deliveries read;
   try {
@@ -64,7 +64,7 @@ Status Courier::bring(const Message& message, std::vector<Error>& refused, const
   Status outcome;
   for (std::size_t i = 0; i < results.size(); ++i) {
     ++(results[i] ? delivered_ : failed_);
-    // After all other errors, such as Ctrl-C or an answer that got lost, the same message may still arrive.
+    // Only success or a rejection is final. After another error, such as Ctrl-C or a lost answer, tbx tries again.
     const bool is_over = results[i] || results[i].error().kind == ErrorKind::rejected;
     if (is_over) settled.push_back(sign_of((*receivers)[i]));
     if (!is_over && outcome) outcome = results[i];

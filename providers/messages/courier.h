@@ -1,4 +1,4 @@
-// Brings messages to all receivers of a cluster, each of them once.
+// Brings each message to every receiver of a cluster, once.
 #pragma once
 
 #include <cstdint>
@@ -20,17 +20,17 @@ class Courier {
  public:
   using Send = std::function<std::vector<Status>(const Message&, const std::vector<Receiver>&, const std::stop_token&)>;
 
-  /// `folder`: _out/<cluster>. Its list of receivers is read for each message, so `tbx notify` has an effect at once.
+  /// `folder` is _out/<cluster>. The receivers are read anew for each message, so `tbx notify` takes effect at once.
   Courier(std::filesystem::path folder, const Carriers& carriers);
-  /// `send`: in place of deliver().
+  /// `send` replaces deliver().
   Courier(std::filesystem::path folder, Send send) : folder_(std::move(folder)), send_(std::move(send)) {}
 
-  /// Done when every receiver has the message, or refused it for good; `refused` gets those errors, to be shown. An
-  /// error: somebody may take it later. Then it is to be brought again, and only those get it who lack it, also after a
-  /// restart.
+  /// Succeeds when every receiver has the message or has refused it for good. The refusals go into `refused`, for the
+  /// caller to show. An error means that a receiver may accept the message later: call again, and only the receivers
+  /// that lack the message get it, even after a restart.
   Status bring(const Message& message, std::vector<Error>& refused, const std::stop_token& stop = {});
 
-  /// Attempts since this was made.
+  /// These count the delivery attempts of this object.
   std::int64_t delivered() const { return delivered_; }
   std::int64_t failed() const { return failed_; }
 

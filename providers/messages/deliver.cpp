@@ -20,7 +20,7 @@ namespace {
 
 constexpr double longest_delivery_seconds = 20;
 
-/// A value in curl's config, where a quote or a line break would end it.
+/// Writes one line of curl's config. Escapes quotes and drops line breaks, which would end the value.
 std::string in_config(std::string_view name, std::string_view value) {
   std::string line = fmt::format("{} = \"", name);
   for (const char letter : value) {
@@ -30,11 +30,11 @@ std::string in_config(std::string_view name, std::string_view value) {
   return line + "\"\n";
 }
 
-/// Everybody on the machine can read arguments, so the address and all that is sent go through stdin.
+/// Every user of the machine can read arguments, so the address, headers and body go through stdin.
 ToolCall curl(const MessageRequest& request) {
   std::string config = in_config("url", request.url) + in_config("data-raw", request.body);
   for (const std::string& header : request.headers) config += in_config("header", header);
-  config += in_config("header", "Expect:");  // no question before a longer body
+  config += in_config("header", "Expect:");  // stops curl from asking for "100 Continue" before a long body
   return {.tool = "curl",
           .arguments = {"--config", "-", "--silent", "--show-error", "--include", "--suppress-connect-headers",
                         "--globoff", "--proto", "=http,https", "--user-agent", "tbx", "--connect-timeout", "10",
@@ -45,7 +45,7 @@ ToolCall curl(const MessageRequest& request) {
 
 struct Answer {
   int status = 0;
-  int retry_after_seconds = 0;  ///< 0: not told
+  int retry_after_seconds = 0;  ///< 0 if the server did not say
   std::string body;
 };
 
@@ -56,7 +56,7 @@ int number_in(std::string_view text) {
   return number;
 }
 
-/// Of the last head, since a status of 1xx only announces the real answer.
+/// Parses the last header block, since a status of 1xx only announces the real answer.
 Answer read_answer(std::string_view text) {
   Answer answer;
   while (text.starts_with("HTTP/") && answer.status < 200) {
@@ -75,7 +75,7 @@ Answer read_answer(std::string_view text) {
   return answer;
 }
 
-/// Whether some part of the address behind its host stands in the text, as servers quote what they were asked for.
+/// Whether the text contains a part of the address after its host. Servers often quote the requested path.
 bool tells_address(const std::string& text, const Receiver& receiver) {
   constexpr std::size_t shortest_part = 4;
   const std::string address = receiver.address;
@@ -92,7 +92,7 @@ bool tells_address(const std::string& text, const Receiver& receiver) {
   return false;
 }
 
-/// ", invalid_blocks": what the server says about it, if that is short and no secret.
+/// Returns the server's reason, such as ", invalid_blocks", if the reason is short and holds no secret.
 std::string reason_in(const std::string& body, const Receiver& receiver) {
   constexpr std::size_t longest_reason = 200;
   std::string reason = body;
@@ -144,7 +144,7 @@ Status send(const Message& message, const Receiver& receiver, Tools& tools, cons
     if (error.kind == ErrorKind::timed_out) {
       return failure(error.kind, fmt::format("{} did not answer within {:g} s", host, longest_delivery_seconds));
     }
-    // Without curl nothing was sent, so the message can still go when curl is there.
+    // If curl is missing, nothing was sent, so tbx can try again once curl is installed.
     return failure(error.kind == ErrorKind::rejected ? ErrorKind::unreachable : error.kind, error.message);
   }
   if (output->exit_code == 0) return judge(read_answer(output->out), receiver);

@@ -1,4 +1,4 @@
-// Sends what `tbx watch` has to say.
+// Sends the messages of `tbx watch`.
 #pragma once
 
 #include <stop_token>
@@ -12,15 +12,15 @@
 
 namespace tbx {
 
-/// What messages travel by.
+/// The programs that send messages.
 struct Carriers {
-  Tools& tools;            ///< has curl
-  PowerShell& powershell;  ///< asked for toasts only
+  Tools& tools;            ///< runs curl
+  PowerShell& powershell;  ///< shows toasts
 };
 
-/// To one after the other, at most 20 s each. How it went, in their order. `rejected` lasts until somebody changes
-/// something; after any other error the same message may be sent again, with the same ID. No error holds more of an
-/// address than its host.
+/// Sends the message to one receiver after the other, taking at most 20 s each. Returns the results in the same order.
+/// The error `rejected` lasts until somebody changes something; after any other error, the message may be sent again
+/// with the same ID. An error shows only the host of an address.
 std::vector<Status> deliver(const Message& message, const std::vector<Receiver>& receivers, const Carriers& carriers,
                             const std::stop_token& stop = {});
 

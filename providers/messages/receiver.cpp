@@ -18,7 +18,7 @@ namespace tbx {
 
 namespace {
 
-/// The file. A later tbx may add members, which say nothing by default.
+/// The contents of receivers.json. A later tbx may add members, whose defaults must have no effect.
 struct ReceiversFile {
   int version = 1;
   std::vector<Receiver> receivers;
@@ -68,7 +68,7 @@ std::string new_secret() {
   return "whsec_" + to_base64(bytes);
 }
 
-/// Empty: messages can be sent there.
+/// Returns why the address can't receive messages, or an empty text if it can.
 std::string why_unfit(std::string_view address, std::string_view host, ReceiverKind kind) {
   const bool is_web = address.starts_with("https://") || address.starts_with("http://");
   const bool is_plain = std::ranges::all_of(address, [](char letter) { return letter > ' ' && letter <= '~'; });
@@ -120,7 +120,7 @@ Result<std::vector<Receiver>> read_receivers(const std::filesystem::path& folder
   const auto text = read_private_file(file_in(folder));
   if (!text && text.error().kind == ErrorKind::unreachable) return std::vector<Receiver>();
   if (!text) return tl::unexpected(text.error());
-  // What exactly is wrong is not told: it would quote the file, which holds secrets.
+  // The error gives no details, because they would quote the file, which holds secrets.
   const auto damaged = [&] {
     return failure(ErrorKind::rejected,
                    fmt::format("{} is damaged: delete it, then add the addresses for messages again with tbx notify",

@@ -23,10 +23,10 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t longest_title = 150;  ///< Slack's limit; the others take more
+constexpr std::size_t longest_title = 150;  ///< Slack's limit; the other services allow more
 constexpr std::size_t longest_command = 500;
 
-/// Slack decodes these three everywhere. All else is left alone in a text of the type "plain_text".
+/// Slack decodes &, < and > everywhere, and leaves all other characters alone in a text of the type "plain_text".
 std::string slack_escaped(std::string_view text) {
   std::string escaped;
   for (const char letter : text) {
@@ -52,7 +52,7 @@ std::string discord_escaped(std::string_view text) {
   return escaped;
 }
 
-/// Between backticks, where nothing is markup. They can't hold a backtick.
+/// Puts the command between backticks, which turn markup off. A command with a backtick is escaped as text instead.
 std::string as_code(std::string_view command, Escape in_code, Escape in_text) {
   const bool has_backtick = command.find('`') != std::string_view::npos;
   return has_backtick ? fitted(command, longest_command, in_text)
@@ -150,14 +150,14 @@ json for_webhook(const Message& message) {
   return {{"type", type}, {"timestamp", time_text(message.time_seconds)}, {"data", std::move(data)}};
 }
 
-/// "https://ntfy.sh/topic?auth=x" -> "https://ntfy.sh/?auth=x" and "topic": JSON is taken at the server's root alone.
+/// "https://ntfy.sh/topic?auth=x" -> "https://ntfy.sh/?auth=x" and "topic". ntfy accepts JSON only at its root path.
 std::pair<std::string, std::string> server_and_topic(const std::string& address) {
   const std::size_t query = std::min(address.find_first_of("?#"), address.size());
   const std::size_t topic = address.rfind('/', query) + 1;
   return {address.substr(0, topic) + address.substr(query), address.substr(topic, query - topic)};
 }
 
-/// Only then Discord tells when it did not take a message.
+/// Discord reports a refused message only if the address has wait=true.
 std::string with_answer(const std::string& address) {
   return address + (address.find('?') == std::string::npos ? '?' : '&') + "wait=true";
 }
@@ -211,7 +211,7 @@ MessageRequest render_message(const Message& message, const Receiver& receiver, 
 }
 
 std::string render_toast(const Message& message) {
-  constexpr std::size_t longest_text = 1000;  // 5 KB may come together; about four lines are shown
+  constexpr std::size_t longest_text = 1000;  // a toast may have 5 KB in all; Windows shows about four lines
   const std::string things = xml_text(lines_of_things(message, longest_text, unescaped));
   const std::string command = xml_text(fitted(message.command, longest_command, unescaped));
   const auto line = [](const std::string& text) { return text.empty() ? "" : "<text>" + text + "</text>"; };

@@ -1,4 +1,4 @@
-// How a message looks to each kind of receiver: its format, its limits, its escapes.
+// Formats a message for each kind of receiver, with that receiver's limits and escapes.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +10,21 @@
 
 namespace tbx {
 
-/// What is sent by POST.
+/// The HTTP POST request that delivers a message.
 struct MessageRequest {
-  std::string url;                   ///< a secret, as the receiver's address is
+  std::string url;                   ///< as secret as the receiver's address
   std::vector<std::string> headers;  ///< "Content-Type: application/json"
   std::string body;
 };
 
-/// Pure. What users wrote shows as it is, mentions nobody, and is cut where the receiver would refuse it.
-/// `now_seconds`: when it is sent, which a webhook's signature covers. Pre: the receiver is no toast.
+/// This function is pure. Text from users appears literally, mentions nobody, and is cut to the receiver's limits.
+/// `now_seconds` is the time of sending, which a webhook's signature covers. Pre: the receiver is not a toast.
 MessageRequest render_message(const Message& message, const Receiver& receiver, std::int64_t now_seconds);
 
-/// What Windows takes for a notification.
+/// Returns the XML of a Windows notification.
 std::string render_toast(const Message& message);
 
-/// By the rules of Standard Webhooks: "v1," and base64. `secret`: "whsec_" and base64.
+/// Signs by the rules of Standard Webhooks, and returns "v1," and base64. `secret` is "whsec_" and base64.
 std::string webhook_signature(const std::string& secret, const std::string& id, std::int64_t now_seconds,
                               const std::string& body);
 

@@ -12,7 +12,7 @@ namespace {
 
 using nlohmann::json;
 
-/// One file for each user of this computer: all their clusters share its disk and its network.
+/// Each user of this computer has one file, because all their clusters share the same disk and network.
 std::filesystem::path file_of_times() { return own_folder("times.json"); }
 
 /// False for nonsense that somebody wrote into the file by hand.

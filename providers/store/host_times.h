@@ -1,4 +1,4 @@
-// How long things took on this host, for the next estimate. Safe to lose.
+// Stores how long steps took on this host, for the next estimate. Losing the file does no harm.
 #pragma once
 
 #include "engine/plan/schedule.h"
@@ -6,19 +6,19 @@
 
 namespace tbx {
 
-/// As for any host, where nothing is kept.
+/// Returns the defaults for any host if no times are stored.
 HostTimes read_host_times();
 
-/// Notes what is done, and how fast the boot image came.
+/// Notes how long each finished action took, and how fast the boot image was downloaded.
 class RememberedTimes : public Events {
  public:
   void on(const Event& event, const Plan& plan, double at_seconds) override;
-  /// Beside what was kept before; the latest counts. What can't be written is not.
+  /// Merges the noted times into the stored ones; the newest time wins. A failed write is ignored.
   void keep() const;
 
  private:
   HostTimes noted_ = {.line_mbit = 0};
-  bool has_images_ = false;  ///< the round's new machines, in their drives
+  bool has_images_ = false;  ///< whether this round's new machines have the container images in their drives
 };
 
 }  // namespace tbx

@@ -18,14 +18,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Since its last event was written, by the clock of the file system.
+/// Returns the time since the journal's last event was written, by the clock of the file system.
 double silent_seconds(const fs::path& journal) {
   std::error_code error;
   const fs::file_time_type written = fs::last_write_time(journal, error);
   return error ? 0 : std::chrono::duration<double>(fs::file_time_type::clock::now() - written).count();
 }
 
-/// A process may have been killed, or the computer restarted, and its number given to another one.
+/// A long silence ends a run too: after a kill or a reboot, another process may have the run's process number.
 bool is_under_way(const RunRecord& run, double silent_seconds) {
   if (run.end || silent_seconds > run.patience_seconds) return false;
   return run.counted_in != where_processes_are_counted() || may_run(run.process);
@@ -48,7 +48,7 @@ void RunJournal::on(const Event& event, const Plan& plan, double at_seconds) {
   if (!is_kept || !status_) return;
   if (!journal_) {
     if (const std::vector<PastRun> before = past_runs(origin_.folder); !before.empty()) {
-      // The journal of a run that was cut off goes now, so its place is in the history.
+      // The new journal replaces the old one, so a run that was cut off has to go into the history first.
       status_ = write_private_file(credential_paths(origin_.folder).history, past_runs_to_json(before));
     }
     if (status_) status_ = write_private_file(credential_paths(origin_.folder).journal, "");

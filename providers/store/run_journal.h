@@ -1,5 +1,5 @@
-// What is written down of each run in the folder of the cluster's files: its journal, which tells other commands how
-// far it is, and then a line in the history.
+// Records each run in the cluster's folder: first in a journal, which shows other commands the run's progress, and then
+// as a line in the history.
 #pragma once
 
 #include <filesystem>
@@ -23,20 +23,20 @@ struct RunOrigin {
   std::string commit;        ///< the commit that the cluster file came from; may be empty
 };
 
-/// Begins with the first round, so a run that finds nothing to do leaves none. Nor does `tbx fetch`, which changes no
-/// cluster, and the deletion of the cluster, which takes the folder away.
+/// The journal begins with the first round, so a run with nothing to do leaves none. `tbx fetch` leaves none because it
+/// changes no cluster, and deleting the cluster leaves none because that removes the folder.
 class RunJournal : public Events {
  public:
   RunJournal(RunOrigin origin, HostTimes times) : origin_(std::move(origin)), times_(std::move(times)) {}
 
   void on(const Event& event, const Plan& plan, double at_seconds) override;
-  /// Pre: the cluster is still locked. The error says what could not be written: the work itself does not need it.
+  /// Pre: the cluster is still locked. An error says which file could not be written; the run itself is not affected.
   Status finish(const ConvergeResult& result);
 
  private:
   RunOrigin origin_;
   HostTimes times_;
-  std::optional<Journal> journal_;  ///< empty: nothing has begun
+  std::optional<Journal> journal_;  ///< empty until the first round begins
   Status status_;
 };
 
@@ -46,14 +46,14 @@ std::string result_text(const ConvergeResult& result);
 struct LastRun {
   RunRecord record;
   bool is_under_way = false;
-  double now_seconds = 0;     ///< since it began; that of its last event, if it is over
-  double silent_seconds = 0;  ///< since its last event, by this computer's clock
+  double now_seconds = 0;     ///< the time since the run began; for a run that is over, the time of its last event
+  double silent_seconds = 0;  ///< the time since the run's last event, by this computer's clock
 };
 
-/// Of the cluster with its files in `folder`, by whichever process. Empty: nothing is written down of any.
+/// Returns the latest run of any process on the cluster whose files are in `folder`. Empty if no run is recorded.
 std::optional<LastRun> last_run(const std::filesystem::path& folder);
 
-/// Newest first, with what was cut off.
+/// Returns the runs, newest first, including runs that were cut off.
 std::vector<PastRun> past_runs(const std::filesystem::path& folder);
 
 }  // namespace tbx

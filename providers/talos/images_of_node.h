@@ -1,4 +1,4 @@
-// What pulling images early wants of others than Talos.
+// The callback that tells the Talos provider which images a node should pull early.
 #pragma once
 
 #include <functional>
@@ -10,7 +10,8 @@
 
 namespace tbx {
 
-/// The container images that the op is about, the largest first; what can't be told is left out. Empty: nobody knows.
+/// Returns the op's container images, largest first, without those that can't be determined. The function is empty if
+/// no source of image names exists.
 using ImagesOfNode =
     std::function<std::vector<std::string>(const PullImages& op, const ApplyContext& context, std::stop_token stop)>;
 

@@ -116,10 +116,10 @@ bool is_running(const TalosWork& work, const NodeReach& reach) {
   return status && status->stage == TalosStage::running;
 }
 
-/// State at the beginning of an upgrade.
+/// The state at the beginning of an upgrade.
 struct Begun {
-  std::string boot;                     ///< that ran before
-  std::optional<Error> broke_off = {};  ///< talosctl did, and was needed to the end
+  std::string boot;                     ///< the boot ID before the upgrade
+  std::optional<Error> broke_off = {};  ///< talosctl's error, if it broke off an upgrade that needs it to the end
 };
 
 /// If the node restarts with the old release, Talos went back to it, because the new one did not start.

@@ -1,4 +1,4 @@
-// Container images that a node fetches before its kubelet asks for them.
+// Makes a node pull container images before its kubelet asks for them.
 #include <fmt/format.h>
 
 #include "providers/talos/perform.h"

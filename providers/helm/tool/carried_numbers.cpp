@@ -14,10 +14,10 @@ namespace {
 
 using nlohmann::json;
 
-/// On an object: a JSON object of the numbers that its chart says, by their paths.
+/// This annotation holds a JSON object with the chart's original numbers, by path.
 constexpr const char* note_key = "tbx/chart-says";
 
-/// The item of a list that the comparison with what lives calls by this name.
+/// Finds the list item with this name. Items are named as in the comparison with live objects.
 json* item_named(json& list, std::string_view name) {
   for (const char* key : {"name", "containerPort", "port", "mountPath", "devicePath", "ip", "key", "type", "uid"}) {
     for (json& item : list) {
@@ -29,7 +29,7 @@ json* item_named(json& list, std::string_view name) {
   return nullptr;
 }
 
-/// "spec.template.spec.containers[web].ports[80].hostPort". A name may have dots of its own.
+/// Finds the value at a path such as "spec.template.spec.containers[web].ports[80].hostPort". Keys may contain dots.
 json* place_in(json& value, std::string_view path) {
   if (path.empty()) return &value;
   if (value.is_array() && path.starts_with('[')) {
@@ -50,7 +50,7 @@ json* place_in(json& value, std::string_view path) {
   return nullptr;
 }
 
-/// The part of the field after the name of this object; empty: the field is in another one.
+/// Returns the part of `field` after this object's name, or an empty text if the field belongs to another object.
 std::string_view path_in(const json& object, std::string_view field, const std::string& namespace_name) {
   ObjectName name = object_name(object);
   for (const std::string& home : {name.namespace_name, namespace_name}) {  // a chart may leave the namespace to Helm
@@ -61,7 +61,7 @@ std::string_view path_in(const json& object, std::string_view field, const std::
   return {};
 }
 
-/// Whether anything was carried.
+/// Puts the live numbers into the object. Returns whether the object changed.
 bool carry(json& object, const json& carried) {
   json note = json::object();
   for (const auto& [field, live] : carried["numbers"].items()) {

@@ -1,4 +1,4 @@
-// Numbers of a release that an upgrade leaves as they live: Helm asks tbx to put them into what the chart renders.
+// Keeps a release's live numbers through an upgrade: Helm calls tbx, which puts them into the rendered manifest.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -12,26 +12,26 @@
 namespace tbx {
 
 struct CarriedNumber {
-  std::string field;         ///< as AcceptedField names it
-  nlohmann::json live = {};  ///< 3, "500m"
+  std::string field;         ///< the field's name, as in AcceptedField
+  nlohmann::json live = {};  ///< the live value, such as 3 or "500m"
   bool operator==(const CarriedNumber&) const = default;
 };
 
 std::string carried_to_json(const std::vector<CarriedNumber>& numbers, const std::string& namespace_name);
 
-/// What Helm's post-renderer does: the same manifest with these numbers, each beside a note of what the chart says.
-/// `carried`: as carried_to_json wrote it. What the chart no longer renders is left out. malformed_answer where either
-/// text can't be read.
+/// Does the work of Helm's post-renderer: puts the numbers into the manifest, and notes the chart's original numbers in
+/// an annotation. `carried` comes from carried_to_json(). Fields that the chart no longer renders are skipped. The
+/// error is malformed_answer if either text can't be parsed.
 Result<std::string> with_carried_numbers(std::string_view manifest, std::string_view carried);
 
-/// Puts back what the chart says, by that note.
+/// Restores the chart's original numbers from that annotation.
 void take_carried_back(nlohmann::json& object);
 
-/// The number of a field within the object that the field names; empty where there is none. `field` names another
-/// object: empty.
+/// Returns the number in this field of the object. The result is empty if the field holds no number, or belongs to
+/// another object.
 std::optional<nlohmann::json> number_at(const nlohmann::json& object, std::string_view field);
 
-/// `tbx` is called with it by Helm, and with the name of the file that holds the numbers.
+/// Helm calls tbx with this flag, followed by the name of the file that holds the numbers.
 inline constexpr std::string_view carry_word = "--carry-numbers";
 
 }  // namespace tbx

@@ -17,7 +17,8 @@ using nlohmann::json;
 
 constexpr int seconds_to_render = 60;
 
-/// "quay.io/prometheus/prometheus:v3.5.0", "busybox@sha256:12…": only the tag or digest tells it from any other text.
+/// Only a tag or digest tells an image from any other text: "quay.io/prometheus/prometheus:v3.5.0",
+/// "busybox@sha256:12…".
 bool is_image(std::string_view text) {
   const std::size_t slash = text.rfind('/');
   const std::size_t name = slash == std::string_view::npos ? 0 : slash + 1;
@@ -31,12 +32,12 @@ bool has_registry(std::string_view image) {
   return slash != std::string_view::npos && image.substr(0, slash).find('.') != std::string_view::npos;
 }
 
-/// "--helper-image", "ROOK_CSI_CEPH_IMAGE", "workloadImage"
+/// Matches names such as "--helper-image", "ROOK_CSI_CEPH_IMAGE" and "workloadImage".
 bool is_name_of_an_image(std::string_view name) {
   return name.ends_with("image") || name.ends_with("Image") || name.ends_with("IMAGE");
 }
 
-/// The Prometheus operator adds Thanos to nothing else. Its chart names the image in any case.
+/// The Prometheus operator adds Thanos only to these objects, although its chart always names the image.
 bool needs_thanos(const json& object) {
   return object.value("kind", "") == "ThanosRuler" || (object.contains("spec") && object["spec"].contains("thanos"));
 }
@@ -81,13 +82,13 @@ class Gathering {
         look(each);
       }
     }
-    // An environment variable.
+    // An object with a name and a value is an environment variable.
     if (object.contains("name") && object.contains("value")) {
       look_at_setting(text_in(object["name"]), text_in(object["value"]));
     }
   }
 
-  /// "--prometheus-config-reloader=quay.io/…:v0.85.0"
+  /// Finds the image in a flag such as "--prometheus-config-reloader=quay.io/…:v0.85.0".
   void look_at_flag(std::string_view text) {
     const std::size_t equals = text.find('=');
     if (!text.starts_with("--") || equals == std::string_view::npos) return;
@@ -101,7 +102,7 @@ class Gathering {
     if (is_name_of_an_image(name) && is_image(value)) add(std::string(value));
   }
 
-  /// A ConfigMap may hold the pods that a program is to make.
+  /// A ConfigMap may hold templates of pods that a program creates later.
   void look_into_text(std::string_view text) {
     if (text.find("image") == std::string_view::npos) return;
     const auto documents = parse_manifest(text);
@@ -123,7 +124,7 @@ class Gathering {
   std::vector<ChartImage> images_;
   const bool has_thanos_;
   bool is_everywhere_ = false;
-  bool is_in_text_ = false;  ///< where `image` may mean a picture
+  bool is_in_text_ = false;  ///< true inside an embedded text, where the key `image` may mean a picture
 };
 
 }  // namespace

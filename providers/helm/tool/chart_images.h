@@ -1,4 +1,4 @@
-// Which container images a chart brings, so that nodes can fetch them before its pods come.
+// Finds the container images of a chart, so that nodes can fetch them before the chart's pods start.
 #pragma once
 
 #include <filesystem>
@@ -14,15 +14,15 @@ namespace tbx {
 
 struct ChartImage {
   std::string name;
-  bool is_everywhere = false;  ///< a DaemonSet's: each node runs it
+  bool is_everywhere = false;  ///< true if a DaemonSet uses the image, so every node runs it
   bool operator==(const ChartImage&) const = default;
 };
 
-/// Those that rendered objects name, each once: of containers, of custom resources that an operator makes pods of, and
-/// what tells a program which images to use: its arguments, its environment, and the texts of ConfigMaps.
+/// Returns each image that the rendered objects name, once. The search covers containers, custom resources that an
+/// operator turns into pods, arguments, environment variables and the texts of ConfigMaps.
 std::vector<ChartImage> images_in(std::span<const nlohmann::json> objects);
 
-/// The same of an addon's chart with its values, for this release of Kubernetes. Errors: what helm says.
+/// Renders an addon's chart with its values for this Kubernetes release, and returns its images. Errors come from helm.
 Result<std::vector<ChartImage>> images_of(const AddonSpec& addon, const std::string& kubernetes_version,
                                           const Helm& helm, const std::filesystem::path& credentials,
                                           const std::stop_token& stop);

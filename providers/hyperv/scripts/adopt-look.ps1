@@ -1,8 +1,8 @@
-# What tbx adopt asks beyond the look of every command, about VMs that scripts made: which of them are of generation 1, and which
-# disk files lie beside theirs that nothing uses. Changes nothing. A disk file that can't be read may be based on any other, so then the
-# script fails.
+# Answers two extra questions of tbx adopt about VMs that scripts made: which VMs are of generation 1, and which unused
+# disk files lie beside their disks. Changes nothing. The script fails if a disk file can't be read, because that file
+# may be based on any other.
 
-# The disks on which this one is based.
+# Returns the chain of parent disks of this disk.
 function Get-TbxBases($path) {
   $bases = @()
   for ($depth = 0; $depth -lt 64 -and $path; $depth++) {

@@ -1,12 +1,12 @@
-# What can stop or spoil an apply on this host. Changes nothing. Each probe stands alone: where Hyper-V is missing altogether,
-# the others still answer. Its parts are asked of several PowerShells at once.
+# Finds what can stop or spoil an apply on this host. Changes nothing. The probes are independent: if Hyper-V is
+# missing, the other probes still answer. tbx runs the parts in several PowerShells at once.
 $answer = @{ troubles = @() }
 
 function Add-TbxAnswer($name, $probe) {
   try { $answer[$name] = & $probe } catch { $answer.troubles += @{ probe = [string]$name; reason = [string]$_.Exception.Message } }
 }
 
-# One of the registry, by WMI; $null where it is not there. The user's own hive goes by his ID: that of WMI's service is another.
+# Reads a registry value through WMI, or returns $null. The user's hive goes by SID: WMI runs as another user.
 function Get-TbxRegistryValue($method, $hive, $key, $name) {
   $what = @{ hDefKey = [uint32]$hive; sSubKeyName = [string]$key; sValueName = [string]$name }
   $found = Invoke-CimMethod -Namespace 'root\cimv2' -ClassName StdRegProv -MethodName $method -Arguments $what
@@ -30,7 +30,7 @@ function Get-TbxServices {
   return , $rows
 }
 
-# 1 is enabled, 2 disabled, 3 absent. Asked only where its service is missing, for it takes a while.
+# Returns 1 for enabled, 2 for disabled, 3 for absent. The slow query runs only if Hyper-V's service is missing.
 function Get-TbxFeatureState {
   if (@($answer.services | Where-Object { $_.name -eq 'vmms' }).Count -ne 0) { return 1 }
   $feature = Get-CimInstance -ClassName Win32_OptionalFeature -Filter "Name='Microsoft-Hyper-V'"
@@ -38,8 +38,8 @@ function Get-TbxFeatureState {
   return [int]$feature.InstallState
 }
 
-# What the firmware allows shows only while no hypervisor runs. Under one that is not this Windows' own, the driver of its VMs
-# does not run.
+# The firmware's virtualization setting is visible only while no hypervisor runs. Under a hypervisor that is not this
+# Windows' own, Hyper-V's VM driver (Vid) does not run.
 function Get-TbxHypervisor {
   $computer = Get-CimInstance -ClassName Win32_ComputerSystem
   $row = @{ present = [bool]$computer.HypervisorPresent; firmware = $true; driver = ''; guestName = '' }
@@ -55,18 +55,18 @@ function Get-TbxHypervisor {
   return $row
 }
 
-# Whoever was put into the group since he logged on is in it, and has no rights of it yet.
+# A user who joined the group after logging on is a member, but does not have the group's rights yet.
 function Get-TbxRights {
   $row = @{ administrator = Test-TbxIsInGroup 'S-1-5-32-544'; hypervAdministrator = Test-TbxIsInGroup 'S-1-5-32-578'; isNewMember = $false }
   if ($row.administrator -or $row.hypervAdministrator) { return $row }
   $me = [string][Security.Principal.WindowsIdentity]::GetCurrent().User.Value
-  # It throws where a member's account is gone.
+  # This cmdlet throws if a member's account was deleted.
   try { $members = @(Get-LocalGroupMember -SID 'S-1-5-32-578' | ForEach-Object { [string]$_.SID }) } catch { $members = @() }
   $row.isNewMember = $members -contains $me
   return $row
 }
 
-# Windows' protection against ransomware. Not there where another scanner took its place.
+# Reads Windows' protection against ransomware. Returns $null if another virus scanner has replaced Defender.
 function Get-TbxFolderProtection {
   $settings = Get-CimInstance -Namespace 'root\Microsoft\Windows\Defender' -ClassName MSFT_MpPreference -ErrorAction SilentlyContinue
   if ($null -eq $settings) { return $null }
@@ -75,7 +75,7 @@ function Get-TbxFolderProtection {
     folders = @(@($settings.ControlledFolderAccessProtectedFolders) | Where-Object { $_ } | ForEach-Object { [string]$_ }) }
 }
 
-# The cmdlets of these come with large modules, which take a second to load. 2 is IPv4, 1 what holds now.
+# Uses CIM, because the network cmdlets take a second to load. AddressFamily=2 is IPv4; Store=1 is the active settings.
 function Get-TbxNetworkRows($class, $filter) {
   if (-not $filter) { return @(Get-CimInstance -Namespace 'root\StandardCimv2' -ClassName $class | Where-Object { $_ }) }
   return @(Get-CimInstance -Namespace 'root\StandardCimv2' -ClassName $class -Filter $filter | Where-Object { $_ })
@@ -112,14 +112,14 @@ function Get-TbxProxy {
   return $row
 }
 
-# By the ID of the error: a module that is not there, a service that does not run, a user without rights.
+# On failure, the error's ID tells a missing module from a stopped service and from a user without rights.
 function Get-TbxLimits {
   try { $limits = Hyper-V\Get-VMHost } catch { return @{ error = [string]$_.FullyQualifiedErrorId; message = [string]$_.Exception.Message } }
   if (-not $request.root) { $known.root = [string]$limits.VirtualHardDiskPath }
   return @{ error = ''; processors = [int]$limits.LogicalProcessorCount; defaultFolder = [string]$limits.VirtualHardDiskPath }
 }
 
-# The host's card on it is found by ID among all cards.
+# Returns the host's cards on the switch as IDs, which tbx looks up in the list of all cards.
 function Get-TbxSwitchState {
   $switch = Get-TbxSwitch
   if ($null -eq $switch) { return @{ present = $false; others = @(Hyper-V\Get-VMSwitch | Where-Object { $_ } | ForEach-Object { [string]$_.Name }) } }
@@ -138,7 +138,7 @@ function Get-TbxRunningMachines {
   return , $rows
 }
 
-# What the nodes' disks take already.
+# Returns the space that the nodes' disks already take.
 function Get-TbxDiskSizes {
   $rows = @()
   $folder = Get-TbxClusterFolder
@@ -151,7 +151,7 @@ function Get-TbxDiskSizes {
   return , $rows
 }
 
-# Only those that are asked about: one whose server is away takes long. 4 is a drive of the network.
+# Asks only about the needed drives, because an offline network drive answers slowly. DriveType 4 is a network drive.
 function Get-TbxDriveRows {
   $letters = @(@([string]$known.root, [string]$request.root, [string]$request.isoFolder, [string]$request.folder) | Where-Object { $_ -match '^[A-Za-z]:' } |
     ForEach-Object { $_.Substring(0, 2).ToUpperInvariant() } | Sort-Object -Unique)
@@ -164,7 +164,7 @@ function Get-TbxDriveRows {
   return , $rows
 }
 
-# Virtual disks can be neither compressed nor encrypted, and new files are as the folder that they are made in.
+# Virtual disks must not be compressed or encrypted, and new files inherit both attributes from their folder.
 function Get-TbxDiskFolder {
   $folder = [string](Get-TbxRoot)
   $row = @{ path = $folder; isCompressed = $false; isEncrypted = $false }

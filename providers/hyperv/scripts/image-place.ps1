@@ -1,4 +1,4 @@
-# Where an image lies, or will: tbx makes it there by itself.
+# Returns the path of an image and creates its folder. tbx writes the image itself.
 $image = Get-TbxImageFile
 $null = [IO.Directory]::CreateDirectory([IO.Path]::GetDirectoryName($image))
 return @{ path = $image }

@@ -1,5 +1,5 @@
-# Takes over a VM that tbx did not make, whatever its name is. Only its notes change, and what they said is kept for machine-release. The notes come last:
-# a VM without them is taken over again, from the beginning.
+# Takes over a VM that tbx did not make, whatever its name is. Only its notes change; the old notes are kept for
+# machine-release. The new notes are written last, so an interrupted adoption starts again from the beginning.
 function Test-TbxIsMarked($text) {
   if (-not $text) { return $false }
   try { return [bool]($text | ConvertFrom-Json).cluster } catch { return $false }
@@ -12,7 +12,7 @@ if (Test-TbxMarkIsOurs $notes) { return @{ action = 'kept' } }
 if (Test-TbxIsMarked $notes) {
   throw ('TBX_NOT_OURS the notes of the VM ' + [string]$machine.Name + ' say that it belongs to another cluster')
 }
-# Their firmware has other settings, which no script of tbx knows.
+# VMs of generation 1 have other firmware settings, which no script of tbx knows.
 if ([int]$machine.Generation -ne 2) { throw ('TBX_ABSENT the VM ' + [string]$machine.Name + ' is of generation 1, and tbx manages only those of generation 2') }
 $folder = Get-TbxNodeFolder
 $there = Read-TbxText (Get-TbxMarkFile $folder)

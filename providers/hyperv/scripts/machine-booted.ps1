@@ -1,4 +1,4 @@
-# A machine came up from a copy of a disk image, and gets its config next: from now on the disk has data.
+# Records that a VM has booted from a copy of a disk image. The VM gets its config next, so its disk now holds data.
 $machine = Get-TbxOurMachine
 foreach ($mark_file in @(Get-TbxMarkFilesOf $machine)) { Write-TbxText $mark_file (Get-TbxMarkText (Read-TbxText $mark_file) $true) }
 Write-TbxDiskImageRecord $true

@@ -1,4 +1,4 @@
-# Takes the medium with container images out of the drive. Any other is somebody else's, or what the machine boots from.
+# Ejects the medium with container images. Other media stay: they belong to somebody else, or the VM boots from them.
 $machine = Get-TbxOurMachine
 foreach ($drive in @(Get-TbxImageCacheDrives $machine)) { $null = Hyper-V\Set-VMDvdDrive -VMDvdDrive $drive -Path $null }
 return @{ action = 'ejected' }

@@ -1,4 +1,4 @@
-# The host's address on the cluster's own switch. Only an administrator may give it; Windows keeps it over restarts.
+# Sets the host's address on the cluster's own switch. This needs an administrator. The address survives restarts.
 
 function Get-TbxNumber($address) {
   $bytes = [Net.IPAddress]::Parse([string]$address).GetAddressBytes()
@@ -6,8 +6,8 @@ function Get-TbxNumber($address) {
   return [int64][BitConverter]::ToUInt32($bytes, 0)
 }
 
-# A VPN or a company's network that has these addresses would lose them, also where it has all of 10.0.0.0/8. Wider routes, such as
-# the default route, lead to everything that has no other way.
+# Refuses a node subnet that overlaps a VPN or a company network, even one as wide as 10.0.0.0/8: that network would
+# lose the addresses. Wider routes, such as the default route, are only fallbacks and don't count.
 function Assert-TbxIsNoOthersNetwork($index) {
   $routes = @(Get-CimInstance -Namespace 'root\StandardCimv2' -ClassName MSFT_NetRoute -Filter 'AddressFamily=2 AND Store=1')
   foreach ($route in $routes) {
@@ -22,7 +22,7 @@ function Assert-TbxIsNoOthersNetwork($index) {
 $switch = Get-TbxOwnSwitch
 Assert-TbxSwitchIsOurs $switch
 $card = @(Get-TbxHostCards $switch)[0]
-# Windows makes the card at once, and what it needs for IPv4 some seconds later.
+# Windows creates the card at once, but its IPv4 interface only some seconds later.
 if ($null -eq $card -or @(Get-NetIPInterface -InterfaceIndex $card.InterfaceIndex -AddressFamily IPv4 -ErrorAction SilentlyContinue | Where-Object { $_ }).Count -eq 0) {
   throw ('TBX_BUSY the network card of this computer on the switch ' + (Get-TbxOwnSwitchName) + ' is not ready yet')
 }
@@ -32,6 +32,6 @@ if ($there.Count -ne 0) { return @{ action = 'kept' } }
 Assert-TbxIsNoOthersNetwork $index
 $null = Set-NetIPInterface -InterfaceIndex $index -AddressFamily IPv4 -Dhcp Disabled
 $null = New-NetIPAddress -InterfaceIndex $index -IPAddress ([string]$request.address) -PrefixLength ([int]$request.prefix)
-# A domain's DNS would send others to this address.
+# Keep this address out of a domain's DNS, which would send other computers to it.
 $null = Set-DnsClient -InterfaceIndex $index -RegisterThisConnectionsAddress $false
 return @{ action = 'given' }

@@ -1,5 +1,5 @@
-# The switch that belongs to this cluster alone, between the host and the nodes. Cards for it that have no switch are connected:
-# somebody may have removed it under them.
+# Creates the cluster's own switch between the host and the nodes. Also connects the nodes' cards for this switch if
+# they have no switch, because somebody may have deleted it while they were connected.
 $switch = Get-TbxOwnSwitch
 if ($null -eq $switch) {
   $switch = Hyper-V\New-VMSwitch -Name (Get-TbxOwnSwitchName) -SwitchType Internal -Notes ([string]$request.mark)

@@ -1,17 +1,17 @@
-# Shows a notification of Windows. Stands alone, without common.ps1, since it needs no Hyper-V.
+# Shows a Windows notification. The script runs without common.ps1, since it needs no Hyper-V.
 $request = $args[0]
 $sender = 'tbx'
 
-# Windows shows notifications only of senders that it knows.
+# Windows shows notifications only from registered senders.
 [Microsoft.Win32.Registry]::SetValue('HKEY_CURRENT_USER\Software\Classes\AppUserModelId\' + $sender, 'DisplayName', 'tbx')
 
-# Naming these types with their origin loads them.
+# Naming these types with their assembly loads them.
 $null = [Windows.UI.Notifications.ToastNotificationManager, Windows.UI.Notifications, ContentType = WindowsRuntime]
 $null = [Windows.Data.Xml.Dom.XmlDocument, Windows.Data.Xml.Dom.XmlDocument, ContentType = WindowsRuntime]
 $content = New-Object Windows.Data.Xml.Dom.XmlDocument
 $content.LoadXml([string]$request.xml)
 $toast = New-Object Windows.UI.Notifications.ToastNotification $content
-# The same message again replaces the first one.
+# With this tag, a repeated message replaces the first one.
 $toast.Tag = [string]$request.tag
 $toast.Group = 'tbx'
 $notifier = [Windows.UI.Notifications.ToastNotificationManager]::CreateToastNotifier($sender)

@@ -1,4 +1,4 @@
-# Has the Task Scheduler start tbx watch for this user. Stands alone, without common.ps1, since it needs no Hyper-V.
+# Makes the Task Scheduler start tbx watch for this user. The script runs without common.ps1, since it needs no Hyper-V.
 $request = $args[0]
 $name = [string]$request.name
 $user = [string][Security.Principal.WindowsIdentity]::GetCurrent().User.Value

@@ -1,13 +1,13 @@
-# Removes the task of tbx watch, and ends its tbx. Stands alone, without common.ps1, since it needs no Hyper-V.
+# Removes the task of tbx watch, and ends its tbx. The script runs without common.ps1, since it needs no Hyper-V.
 $name = [string]$args[0].name
 $task = Get-ScheduledTask -TaskPath '\' -TaskName $name -ErrorAction SilentlyContinue
 if ($null -eq $task) { return @{ wasThere = $false } }
 
-# Nothing may start it anew meanwhile.
+# Remove the task first, so that it can't start tbx again.
 $line = [string]@($task.Actions)[0].Arguments
 $null = Unregister-ScheduledTask -TaskPath '\' -TaskName $name -Confirm:$false
 
-# The task's own process is its console, which ends with the program in it, but does not take the program along.
+# The task's process is a console. Ending the console would leave tbx running, so end tbx: the console then ends too.
 foreach ($console in @(Get-CimInstance -ClassName Win32_Process -Filter "Name='conhost.exe'")) {
   if ($null -eq $console -or -not ([string]$console.CommandLine).EndsWith($line)) { continue }
   foreach ($program in @(Get-CimInstance -ClassName Win32_Process -Filter "ParentProcessId=$([int64]$console.ProcessId)")) {

@@ -1,4 +1,4 @@
-// What a run may not touch: what belongs to others, and what Kubernetes calls the nodes of a cluster that scripts made.
+// Checks that a run changes neither what belongs to others nor the Node names of a cluster that scripts made.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -10,7 +10,7 @@ namespace tbx::sim {
 
 namespace {
 
-/// The same one, which is known by another name once it was taken over or given back; null: it is gone.
+/// Finds the same VM in `after`, also if adoption or release changed its key. Returns null if the VM is gone.
 const SimMachine* now_of(const std::string& key, const SimMachine& machine, const World& after) {
   if (const auto now = after.machines.find(key); now != after.machines.end()) return &now->second;
   const auto now = std::ranges::find_if(after.machines, [&](const auto& each) { return each.second.id == machine.id; });
@@ -21,7 +21,8 @@ const SimDisk* now_of(const std::string& key, const SimDisk&, const World& after
   return now == after.disks.end() ? nullptr : &now->second;
 }
 
-/// The first key whose foreign value is no longer the same; empty: none. Guests live on by themselves.
+/// Returns the key of the first foreign value that changed, or an empty text. `same` ignores the state of guests, which
+/// changes by itself.
 template <class Map, class IsForeign, class Same>
 std::string first_changed(const Map& before, const World& after, const IsForeign& foreign, const Same& same) {
   for (const auto& [key, value] : before) {
@@ -39,7 +40,7 @@ std::string first_changed(const Map& before, const World& after, const IsForeign
 }  // namespace
 
 void Checkers::check_foreign(const Step& step) {
-  // What is taken over gets notes of tbx, and nothing else of it changes.
+  // An adopted VM gets tbx's notes, and nothing else about it changes.
   const auto* adoption = std::get_if<AdoptMachine>(step.op);
   const std::string adopted = adoption == nullptr ? "" : adoption->machine_id;
   auto theirs = [&](const auto& value) { return value.mark.cluster != spec_.name; };
@@ -91,7 +92,7 @@ void Checkers::check_installed_by_others(const Step& step) {
   }
 }
 
-/// Kubernetes takes a node with another name for a new one, and what lies in its local volumes is lost.
+/// Kubernetes treats a renamed node as a new one, and the data in its local volumes is lost.
 void Checkers::check_host_names(const Step& step) {
   for (const auto& [key, machine] : step.before.machines) {
     const SimMachine* now = now_of(key, machine, step.after);

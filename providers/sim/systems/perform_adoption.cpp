@@ -1,5 +1,5 @@
-// Taking over machines that scripts made. Only the notes change; from then on the world knows their cluster as it knows
-// those of tbx, with its members of etcd and its Nodes as they are.
+// Simulates adopting VMs that scripts made. Only their notes change. From then on the world treats their cluster like a
+// cluster of tbx, and keeps its etcd members and Nodes as they are.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -20,7 +20,7 @@ std::string machine_with_id(const World& world, const std::string& id) {
   return place == world.machines.end() ? "" : place->first;
 }
 
-/// The same VM, known by this name from now on: that of its node, or the one that it has in Hyper-V.
+/// Files the VM under another name: its node's name, or its name in Hyper-V. Returns the new key.
 std::string file_machine_under(LiveWorld& live, const std::string& key, const std::string& name) {
   SimMachine machine = live.world.machines.at(key);
   if (name.empty() || machine.name == name) return key;
@@ -32,7 +32,7 @@ std::string file_machine_under(LiveWorld& live, const std::string& key, const st
   return now;
 }
 
-/// The same disk at the same place, told as one of this node.
+/// Files the VM's disk under this node, with this mark. The disk keeps its ID and path.
 void file_disk_under(LiveWorld& live, const std::string& machine, const std::string& node, const Mark& mark) {
   const std::string key = live.world.machines.at(machine).disk;
   SimDisk disk = live.world.disks.at(key);
@@ -45,7 +45,7 @@ void file_disk_under(LiveWorld& live, const std::string& machine, const std::str
   change_machine(live, machine).disk = now;
 }
 
-/// What there is once in the cluster, by the first of its machines.
+/// Sets up the cluster-wide state when the cluster's first VM is adopted.
 void begin_cluster(LiveWorld& live, const std::string& cluster, const Installed& installed) {
   const SimCluster* known = cluster_named(live.world, cluster);
   if (known != nullptr && known->facts.id == installed.cluster_id) return;
@@ -78,10 +78,10 @@ void add_member(LiveWorld& live, const std::string& cluster, const std::string& 
   std::ranges::sort(control_planes);
 }
 
-/// Of a world, since 0 means never.
+/// The earliest time in a world, since 0 means never.
 constexpr double first_moment = 1e-6;
 
-/// It is Ready, and has been for long.
+/// Adds a Node that has been Ready for a long time.
 void add_node(LiveWorld& live, const std::string& cluster, const std::string& key) {
   const std::string uid = draw_guid(live);
   SimMachine& machine = change_machine(live, key);

@@ -1,4 +1,4 @@
-// Boot images and disks: downloads, growing, deleting, and checkpoints that forbid it.
+// Simulates downloading boot images, and growing and deleting disks, which a checkpoint forbids.
 #include <algorithm>
 
 #include <fmt/format.h>

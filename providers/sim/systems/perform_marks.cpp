@@ -1,4 +1,4 @@
-// What tbx writes into VMs' notes and beside their disks.
+// Simulates the marks that tbx writes into VMs' notes and beside their disks.
 #include <algorithm>
 #include <vector>
 
@@ -9,7 +9,7 @@ namespace tbx::sim {
 
 namespace {
 
-/// In the VM's notes and beside its disk.
+/// Changes the mark both in the VM's notes and beside its disk.
 template <class Change>
 Status change_mark(LiveWorld& live, const std::string& node, const Setting& setting, const Change& change) {
   const std::string key = our_machine_key(live.world, node, setting);
@@ -28,12 +28,12 @@ Status change_mark(LiveWorld& live, const std::string& node, const Setting& sett
   return {};
 }
 
-/// A mark tells of the furthest that the bootstrap came; it never goes back.
+/// A mark records the furthest stage of the bootstrap, and never goes back.
 Status raise_mark(LiveWorld& live, const std::string& node, const Setting& setting, BootstrapMark to) {
   return change_mark(live, node, setting, [&](Mark& mark) { mark.bootstrap = std::max(mark.bootstrap, to); });
 }
 
-/// Without those that were made only half, which have no notes yet.
+/// Marks the cluster's VMs as asleep or awake. Skips half-made VMs, which have no notes yet.
 Status mark_all(LiveWorld& live, const Setting& setting, bool is_asleep) {
   std::vector<std::string> nodes;
   for (const auto& [key, machine] : live.world.machines) {

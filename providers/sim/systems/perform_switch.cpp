@@ -1,4 +1,4 @@
-// The switch that belongs to one cluster alone, the host's address there, and the nodes that move there or back.
+// Simulates a cluster's own switch, the host's address on it, and moving nodes to that switch or back.
 #include <algorithm>
 
 #include <fmt/format.h>

@@ -11,7 +11,7 @@ namespace tbx::sim {
 
 namespace {
 
-/// No cluster of tbx can be called so.
+/// The key under which the charts are kept aside. No cluster of tbx can have this name.
 std::string place_aside(const std::string& cluster_id) { return "by scripts " + cluster_id; }
 
 SimRelease& add_release(LiveWorld& live, const std::string& place, const std::string& name,
@@ -26,7 +26,7 @@ SimRelease& add_release(LiveWorld& live, const std::string& place, const std::st
   return release;
 }
 
-/// The first of eleven at the top of the switch's subnet.
+/// Returns the first address of the load balancer's pool, which has eleven at the top of the switch's subnet.
 std::string first_of_pool(const World& world) {
   constexpr std::uint32_t from_the_end = 15;
   const auto subnet = parse_ipv4_network(world.host.subnet);

@@ -1,4 +1,4 @@
-// What scripts install in a cluster: charts without tbx's label, and Traefik's own routes.
+// Simulates what scripts install in a cluster: charts without tbx's label, and Traefik's own routes.
 #pragma once
 
 #include <string>
@@ -11,15 +11,16 @@ namespace tbx::sim {
 /// How Traefik is reached.
 enum class ScriptIngress { none, load_balancer, node_port };
 
-/// Before the host of a route of Traefik's own kind (IngressRoute), which tbx neither makes nor looks at.
+/// This prefix before a route's host marks an IngressRoute, Traefik's own kind, which tbx neither makes nor reads.
 inline constexpr std::string_view ingress_route = "IngressRoute ";
 
-/// As their commands do: helm upgrade --install, then kubectl apply.
+/// Installs the charts and routes as the scripts do, with helm upgrade --install and kubectl apply.
 void install_by_scripts(LiveWorld& live, const std::string& cluster_id, bool has_cilium, ScriptIngress ingress);
 
-/// The world knows a cluster only while tbx does. What is installed in it is kept aside meanwhile.
+/// The world holds a cluster only while tbx manages it, and keeps its charts aside until then. This function moves them
+/// into the cluster.
 void bring_back_charts(LiveWorld& live, const std::string& cluster, const std::string& cluster_id);
-/// Pre: the cluster is there. Then it is forgotten.
+/// Moves the charts aside again, and removes the cluster from the world. Pre: the cluster exists.
 void keep_charts_aside(LiveWorld& live, const std::string& cluster);
 
 }  // namespace tbx::sim

@@ -17,7 +17,7 @@ namespace tbx::sim {
 
 namespace {
 
-/// Talos makes it of the machine's identity, so that it stays.
+/// Talos derives the host name from the machine's identity, so the name is stable.
 std::string generated_host_name(const SimMachine& machine) {
   return fmt::format("talos-{}-{}", machine.bios_guid.substr(0, 3), machine.bios_guid.substr(3, 3));
 }
@@ -32,11 +32,11 @@ std::map<std::string, std::string> config_of(const ScriptMade& wish, const std::
   return config;
 }
 
-/// What all nodes of a cluster have from the first one on. Its BIOS GUID is cluster.id in the machine configs, so that
-/// nobody has to keep it.
+/// The values that all nodes of a cluster get from its first VM. That VM's BIOS GUID is cluster.id in the machine
+/// configs, so the ID need not be stored.
 struct Shared {
   std::string cluster_id;
-  std::string endpoint;  ///< the address that the first control plane had then, for good
+  std::string endpoint;  ///< the first control plane's address at creation; never updated
 };
 
 SimDisk disk_of(LiveWorld& live, const ScriptMade& wish, const Shared& shared, const SimMachine& machine,
@@ -106,7 +106,7 @@ std::string name_of_cluster(const Installed& installed) {
   return installed.cluster.starts_with(by_scripts) ? installed.cluster.substr(by_scripts.size()) : installed.cluster;
 }
 
-/// Their members live as long as their machines run: who leads, or joins, is not simulated.
+/// A member is healthy while its VM answers. Elections and joins are not simulated.
 EtcdState etcd_of(const World& world, const std::string& cluster_id) {
   EtcdState etcd;
   std::size_t healthy = 0;
@@ -115,8 +115,10 @@ EtcdState etcd_of(const World& world, const std::string& cluster_id) {
     if (disk == nullptr || disk->installed.cluster_id != cluster_id || disk->installed.member_id.empty()) continue;
     const bool is_up = is_answering(machine);
     healthy += is_up ? 1 : 0;
-    etcd.members.push_back(
-        {disk->installed.member_id, host_name_of(machine, *disk), is_up, false, is_up && healthy == 1});
+    etcd.members.push_back({.id = disk->installed.member_id,
+                            .node = host_name_of(machine, *disk),
+                            .healthy = is_up,
+                            .leader = is_up && healthy == 1});
   }
   etcd.has_leader = healthy > etcd.members.size() / 2;
   etcd.presence = healthy > 0 ? Presence::present : Presence::unknown;
@@ -152,7 +154,7 @@ Status make_script_cluster(LiveWorld& live, const ScriptMade& wish) {
       return failure(ErrorKind::rejected, fmt::format("a VM named {} already exists: choose another name", name));
     }
   }
-  // The cluster has run before, and a time of 0 means never: a world begins with its first second.
+  // The cluster has already run, and a time of 0 means never, so the clock moves to at least 1 s.
   touch(live, EntityKind::clock, "");
   live.world.clock.now_seconds = std::max(live.now(), 1.0);
   Shared shared;

@@ -1,4 +1,4 @@
-// Clusters that somebody made with scripts: nothing on the host or in a folder of tbx tells of them.
+// Simulates clusters that somebody made with scripts. They have no marks on the host and no files in tbx's folders.
 #pragma once
 
 #include <filesystem>
@@ -15,37 +15,38 @@ namespace tbx::sim {
 
 struct ScriptMade {
   std::string cluster;
-  std::vector<std::string> control_planes;  ///< names of their VMs; not empty
+  std::vector<std::string> control_planes;  ///< the names of their VMs; at least one
   std::vector<std::string> workers;
-  bool has_cilium = false;  ///< in place of Flannel and kube-proxy
+  bool has_cilium = false;  ///< true if Cilium replaces Flannel and kube-proxy
   ScriptIngress ingress = ScriptIngress::none;
 };
 
-/// All their disks lie in one folder of the host.
+/// The scripts put all disks into this one folder of the host.
 inline constexpr std::string_view folder_of_scripts = "Virtual Hard Disks";
-/// Before the name of its cluster on a disk, until tbx takes the cluster over. So no rule of the world takes it for a
-/// cluster of tbx with the same name.
+/// A disk has this prefix before its cluster's name until tbx adopts the cluster. So the world's rules don't mistake
+/// that cluster for a cluster of tbx with the same name.
 inline constexpr std::string_view by_scripts = "scripts/";
 
-/// Whether scripts installed what is on it.
+/// Whether scripts installed the system on this disk.
 bool is_of_scripts(const SimDisk& disk);
 
-/// What Talos and Kubernetes call the machine: as its config says, else as Talos' generator does.
+/// Returns the machine's name in Talos and Kubernetes: the name in its config, else the one that Talos generates.
 std::string host_name_of(const SimMachine& machine, const SimDisk& disk);
 
-/// What Hyper-V calls a VM that tbx took over, where that is not its node's name; empty: it is. Scripts call its disk
-/// so.
+/// Returns the Hyper-V name of an adopted VM, or an empty text if that is also its node's name. The name comes from the
+/// disk file, which scripts name after the VM.
 std::string vm_name_of(const SimMachine& machine);
 
-/// As the PowerShell scripts before tbx leave one: VMs without notes, all disks in Hyper-V's own folder, host names by
-/// Talos' generator, Talos of today. rejected: a VM has such a name.
+/// Makes a cluster as PowerShell scripts leave it: VMs without notes, all disks in Hyper-V's default folder, generated
+/// host names and the default Talos release. The error is `rejected` if a VM already has one of the names.
 Status make_script_cluster(LiveWorld& live, const ScriptMade& wish);
 
-/// What those clusters' Talos tells somebody with their talosconfig, which the scripts left. `host`: the world's.
+/// Returns what Talos reports about these clusters to a user with the scripts' talosconfig. `host` is the observed
+/// state of `world`.
 FoundClusters find_script_clusters(const World& world, const HostState& host);
 
-/// As `tbx adopt` does with real ones before it writes anything else: secrets, credentials, and what leads back, into
-/// the folder of the cluster. rejected: the folder has the secrets of another cluster.
+/// Writes the secrets, the credentials and the state before adoption into the cluster's folder, as `tbx adopt` does
+/// first for a real cluster. The error is `rejected` if the folder has the secrets of another cluster.
 Status save_script_cluster(const World& world, const FoundCluster& cluster, const std::filesystem::path& folder);
 
 }  // namespace tbx::sim

@@ -12,7 +12,7 @@ namespace tbx::sim {
 
 namespace {
 
-/// Where the world keeps them: no cluster of tbx can have such a name.
+/// The key under which the world keeps the leftovers. No cluster of tbx can have this name.
 std::string place_of_remains(const std::string& cluster) { return "scripts: " + cluster; }
 
 const SimCluster& remains_of(const World& world, const std::string& cluster) {
@@ -33,7 +33,7 @@ bool is_unused(const SimDisk& disk) {
 
 bool is_by_scripts(const HostsLine& line) { return line.cluster.starts_with(by_scripts); }
 
-/// Written before the switch got another subnet.
+/// Whether scripts wrote this line before the switch got another subnet.
 bool is_old(const World& world, const HostsLine& line) {
   const auto subnet = parse_ipv4_network(world.host.subnet);
   const auto address = parse_ipv4_address(line.address);

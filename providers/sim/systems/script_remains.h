@@ -1,5 +1,5 @@
-// What clusters by scripts keep of what is gone: members of etcd and Nodes whose VM was deleted, disks, lines of the
-// hosts file.
+// Simulates the leftovers of script-made clusters: etcd members and Nodes whose VM was deleted, unused disks, and lines
+// in the hosts file.
 #pragma once
 
 #include <string>
@@ -9,24 +9,25 @@
 
 namespace tbx::sim {
 
-/// Somebody deletes the VM, and nobody tells etcd and Kubernetes. Nothing happens where tbx manages its cluster. Pre:
-/// the VM is still there.
+/// Leaves the VM's etcd member and Node behind, as when somebody deletes the VM without telling etcd and Kubernetes.
+/// Does nothing if tbx manages the cluster. Pre: the VM still exists.
 void leave_remains(LiveWorld& live, const SimMachine& machine);
 
-/// The names of the dashboards, as scripts write them into the hosts file for this address.
+/// Writes the dashboards' names for this address into the hosts file, as the scripts do.
 void write_script_hosts(LiveWorld& live, const std::string& cluster, const std::string& address);
 
-/// Fills in what etcd and Kubernetes still know of deleted VMs. Pre: all found nodes are there.
+/// Fills in what etcd and Kubernetes still know of deleted VMs. Pre: `cluster` already has all found nodes.
 void add_remains(const World& world, const HostState& host, FoundCluster& cluster);
 
-/// Disks that no VM uses, and lines of the hosts file.
+/// Returns the disks that no VM uses, and the scripts' lines in the hosts file.
 ScriptTraces traces_in(const World& world);
 
-/// Nodes without a VM go with their cluster when tbx takes it over, and back when it gives the last VM back.
+/// Nodes without a VM move into the cluster when tbx adopts it, and back to the leftovers when tbx releases the last
+/// VM.
 void take_remains_over(LiveWorld& live, const std::string& cluster);
 void give_remains_back(LiveWorld& live, const std::string& cluster);
 
-/// As if somebody had run all commands that tbx adopt shows for this cluster. Returns how many things went.
+/// Simulates all clean-up commands that tbx adopt shows for this cluster. Returns how many leftovers were removed.
 int clean_up_remains(LiveWorld& live, const std::string& cluster);
 
 }  // namespace tbx::sim

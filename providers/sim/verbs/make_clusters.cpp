@@ -1,4 +1,4 @@
-// The verbs about clusters that scripts made before tbx.
+// The verbs of `tbx world` for clusters that scripts made.
 #include <algorithm>
 #include <optional>
 #include <sstream>
@@ -19,8 +19,8 @@ constexpr int most_nodes = 99;
 
 using Names = std::vector<std::string>;
 
-/// "workers=2" as scripts count them, or "workers=k8s-worker-a,old-one": the names of the VMs. Empty: another word, or
-/// one that makes no sense.
+/// Returns the VM names for a count ("workers=2"), numbered as scripts do, or for a list
+/// ("workers=k8s-worker-a,old-one"). The result is empty if the word has another key or an invalid value.
 std::optional<Names> machines_in(const std::string& word, std::string_view key, const std::string& usual, int fewest) {
   if (!word.starts_with(key)) return std::nullopt;
   std::string rest = word.substr(key.size());
@@ -34,7 +34,7 @@ std::optional<Names> machines_in(const std::string& word, std::string_view key, 
   }
   std::istringstream list(rest);
   for (std::string name; std::getline(list, name, ',');) {
-    // Their disks lie in one folder, so each needs a name of its own.
+    // All disks lie in one folder, so each VM needs its own name.
     if (name.empty() || std::ranges::find(names, name) != names.end()) return std::nullopt;
     names.push_back(name);
   }

@@ -1,4 +1,4 @@
-// Addresses that the host's DHCP gives, and what becomes of them when its subnet moves.
+// Simulates the addresses that the host's DHCP leases, and how they change when its subnet moves.
 #include <cstdint>
 #include <string_view>
 #include <unordered_set>
@@ -43,11 +43,11 @@ std::string lease_address(LiveWorld& live, const SimMachine& machine) {
   if (!subnet || (own && contains(*subnet, *own))) {
     return machine.guest.address;
   }
-  // The lower half, so that a pool at the end of the subnet stays free.
+  // Leases come from the lower half, so that a pool at the end of the subnet stays free.
   const std::uint64_t lower_half = address_count(range_of(*subnet)) / 2;
   auto room = static_cast<double>(lower_half);
   auto taken = taken_addresses(live.world);
-  // Drawn until one is free. After so many that each of them was drawn, none is.
+  // Draws addresses until one is free. After 20 draws per address, the subnet counts as full.
   for (auto left = static_cast<std::uint64_t>(20 * room); left > 0; --left) {
     auto offset = 10 + static_cast<std::uint32_t>(draw(live) * (room - 10));
     std::string address = format_address(nth_address(*subnet, offset).value_or(subnet->first));

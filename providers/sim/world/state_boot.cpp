@@ -1,4 +1,4 @@
-// What keeps a boot from coming to its end, a machine from stopping, and its Talos from answering.
+// The conditions that keep a machine from finishing its boot or from stopping, or its Talos from answering.
 #include <algorithm>
 
 #include "engine/configs/machine_config.h"

@@ -21,7 +21,7 @@ Status unpack_disk(const std::filesystem::path& packed, const std::filesystem::p
   VhdxWriter disk(vhdx);
   std::string in(ZSTD_DStreamInSize(), '\0');
   std::string out(1U << 20U, '\0');
-  std::size_t state = 1;  // 0 at the end of what was packed, else a hint or an error
+  std::size_t state = 1;  // zstd's last result: 0 at the end of a frame, else a size hint or an error
   while (from.read(in.data(), static_cast<std::streamsize>(in.size())), from.gcount() > 0) {
     ZSTD_inBuffer input{in.data(), static_cast<std::size_t>(from.gcount()), 0};
     bool is_full = false;

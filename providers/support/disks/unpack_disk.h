@@ -1,4 +1,4 @@
-// From a disk as it is published to one that Hyper-V reads.
+// Converts a published disk image into a virtual disk that Hyper-V reads.
 #pragma once
 
 #include <filesystem>
@@ -8,9 +8,9 @@
 
 namespace tbx {
 
-/// Unpacks a raw disk (.raw.zst) into the virtual disk `vhdx`, in pieces: it may be larger than the memory. Errors:
-/// rejected when a file can't be read or written, malformed_answer when `packed` is damaged or cut off, cancelled.
-/// `vhdx` is no virtual disk then.
+/// Unpacks a raw disk (.raw.zst) into the virtual disk `vhdx`, in pieces, since the disk may be larger than the memory.
+/// Errors: rejected when a file can't be read or written, malformed_answer when `packed` is damaged or cut off,
+/// cancelled. After an error, `vhdx` is not a valid virtual disk.
 Status unpack_disk(const std::filesystem::path& packed, const std::filesystem::path& vhdx, const std::stop_token& stop);
 
 }  // namespace tbx

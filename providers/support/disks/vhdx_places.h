@@ -1,4 +1,4 @@
-// Where the virtual disks that tbx writes have what differs in each copy of them.
+// The offsets of the fields that differ in each copy of a virtual disk that tbx wrote.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,6 @@
 namespace tbx {
 
 inline constexpr std::uint64_t vhdx_size_place = 0x210008;  ///< 8 bytes: how large the disk is
-inline constexpr std::uint64_t vhdx_id_place = 0x210010;    ///< 16 bytes: its GUID
+inline constexpr std::uint64_t vhdx_id_place = 0x210010;    ///< 16 bytes: the disk's GUID
 
 }  // namespace tbx

@@ -18,13 +18,13 @@ namespace {
 static_assert(std::endian::native == std::endian::little, "VHDX files can be written only on little-endian processors");
 
 constexpr std::uint64_t kibibyte = 1024;
-constexpr std::uint64_t unit = 1024 * kibibyte;  // of all places and lengths in the file
-constexpr std::uint64_t block_size = 32 * unit;  // as New-VHD makes them
+constexpr std::uint64_t unit = 1024 * kibibyte;  // all offsets and lengths in the file are multiples of this
+constexpr std::uint64_t block_size = 32 * unit;  // the block size that New-VHD uses
 constexpr std::uint64_t largest_disk = 64 * unit * unit;
 constexpr std::uint32_t sector_size = 512;
 constexpr std::uint64_t blocks_in_chunk = (std::uint64_t{1} << 23U) * sector_size / block_size;
 
-// What lies where. The table of blocks has an entry more after each chunk, which only differencing disks use.
+// The layout of the file. The block table has an extra entry after each chunk, which only differencing disks use.
 constexpr std::uint64_t header_places[] = {64 * kibibyte, 128 * kibibyte};
 constexpr std::uint64_t region_places[] = {192 * kibibyte, 256 * kibibyte};
 constexpr std::uint64_t log_place = unit;
@@ -37,7 +37,7 @@ static_assert((most_blocks + most_blocks / blocks_in_chunk) * 8 <= table_length)
 
 using Guid = std::array<std::uint8_t, 16>;
 
-/// As the format writes it: the first three groups from the back.
+/// Encodes a GUID as VHDX stores it: the first three groups are little-endian.
 constexpr Guid guid(std::uint32_t first, std::uint16_t second, std::uint16_t third, std::uint64_t rest) {
   Guid bytes{};
   for (std::size_t i = 0; i < 4; ++i) bytes[i] = static_cast<std::uint8_t>(first >> (8 * i));
@@ -49,7 +49,8 @@ constexpr Guid guid(std::uint32_t first, std::uint16_t second, std::uint16_t thi
 
 constexpr Guid table_region = guid(0x2DC27766, 0xF623, 0x4200, 0x9D64115E9BFD4A08);
 constexpr Guid metadata_region = guid(0x8B7CA206, 0x4790, 0x4B9A, 0xB8FE575F050F886E);
-/// Of this disk and its contents. Who copies the file gives the copy its own, and Hyper-V writes others when it writes.
+/// The ID of this disk and of its contents. Each copy of the file gets its own disk ID, and Hyper-V changes the
+/// contents' IDs when it writes.
 constexpr Guid own_id = guid(0x7462782D, 0x6469, 0x736B, 0x8D6F667269737421);
 
 /// A part of the file before it is written.
@@ -63,7 +64,7 @@ class Part {
   }
   void put_text(std::size_t place, std::string_view text) { bytes_.replace(place, text.size(), text); }
 
-  /// CRC-32C of all of it, with zeros where it is going to stand.
+  /// Stores the CRC-32C of the whole part at `place`, which must still hold zeros.
   void put_checksum(std::size_t place) {
     boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> sum;
     sum.process_bytes(bytes_.data(), bytes_.size());
@@ -110,7 +111,7 @@ std::string regions() {
   return part.bytes();
 }
 
-/// What is known of the disk: items at the end of a table that names them.
+/// Builds the metadata region: a table of items, followed by their values.
 std::string metadata(std::uint64_t disk_size) {
   constexpr std::size_t items_place = 64 * kibibyte;
   constexpr std::uint32_t is_required = 4;
@@ -131,7 +132,7 @@ std::string metadata(std::uint64_t disk_size) {
   };
   constexpr std::uint32_t physical_sector_size = 4096;
   add(guid(0xCAA16737, 0xFA36, 0x4D43, 0xB3B633F0AA44E76B), block_size,
-      0);  // its upper half are flags, none of which is set
+      0);  // the upper half of this value holds flags, and none is set
   static_assert(vhdx_size_place == metadata_place + items_place + 8 && vhdx_id_place == vhdx_size_place + 8);
   add(guid(0x2FA54224, 0xCD1B, 0x4876, 0xB2115DBED83BF4B8), disk_size, is_of_disk);
   add(guid(0xBECA12AB, 0xB2E6, 0x4523, 0x93EFC309E000C746), own_id, is_of_disk);
@@ -140,7 +141,7 @@ std::string metadata(std::uint64_t disk_size) {
   return part.bytes();
 }
 
-/// Its beginning; behind it there are no blocks.
+/// Builds the beginning of the block table. The rest stays zero, which means that there are no further blocks.
 std::string block_table(const std::vector<std::uint64_t>& blocks) {
   constexpr std::uint64_t is_there = 6;
   Part part(8 * (blocks.size() + blocks.size() / blocks_in_chunk));

@@ -1,4 +1,5 @@
-// A virtual disk for Hyper-V that takes room only where it has data. Source of the format: Microsoft, [MS-VHDX].
+// Writes a virtual disk for Hyper-V that takes space only where it has data. Source of the format: Microsoft,
+// [MS-VHDX].
 #pragma once
 
 #include <cstdint>
@@ -14,14 +15,14 @@ namespace tbx {
 
 class VhdxWriter {
  public:
-  /// Begins a new file in place of one that may be there.
+  /// Begins a new file, replacing any existing one.
   explicit VhdxWriter(const std::filesystem::path& file);
 
-  /// The next bytes of the disk.
+  /// Appends the next bytes of the disk.
   void append(std::string_view bytes);
 
-  /// Before this the file is no virtual disk to anybody. Errors: rejected when some of it could not be written, or is
-  /// more than a disk holds.
+  /// The file becomes a valid virtual disk only with this call. Errors: rejected when a write failed, or when the data
+  /// is larger than a virtual disk can be.
   Status finish();
 
  private:
@@ -29,10 +30,10 @@ class VhdxWriter {
 
   std::filesystem::path path_;
   std::ofstream file_;
-  std::string piece_;                  ///< what has come since the last one was written
-  std::uint64_t size_ = 0;             ///< of the disk, up to the last piece that was written
-  std::vector<std::uint64_t> blocks_;  ///< where each lies in the file; 0: it has no data
-  std::uint64_t end_;                  ///< of the file
+  std::string piece_;                  ///< the appended bytes that are not written yet
+  std::uint64_t size_ = 0;             ///< the disk's size, up to the last piece that was written
+  std::vector<std::uint64_t> blocks_;  ///< each block's offset in the file; 0 for a block without data
+  std::uint64_t end_;                  ///< the offset of the file's end
 };
 
 }  // namespace tbx

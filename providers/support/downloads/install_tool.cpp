@@ -20,7 +20,7 @@ constexpr std::size_t largest_archive = 1U << 30U;
 /// Part of a draft's name, before the mark of the process that downloads it.
 constexpr std::string_view coming = ".part-";
 
-/// Continues the first draft that a dead process left behind. When two processes want it, the rename decides.
+/// Continues the first draft that a dead process left behind. If two processes want that draft, the first rename wins.
 void take_up(const fs::path& place) {
   std::error_code error;
   remove_left_drafts(place.parent_path());

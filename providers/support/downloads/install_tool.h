@@ -1,4 +1,4 @@
-// Brings a tool into tbx' own folder: whole, checked, and in one step.
+// Downloads a tool, verifies it, and installs it in tbx's own folder in one step.
 #pragma once
 
 #include <filesystem>
@@ -9,13 +9,13 @@
 
 namespace tbx {
 
-/// Fetches the program and puts it at `place`. Killed at any moment it leaves nothing there that is not whole; what has
-/// come is taken up by the next one. Two at once do one another no harm. Errors: those of fetch_file(), and rejected
-/// when it can't be written.
+/// Fetches the program and puts it at `place`. A killed process never leaves a partial file there, and the next call
+/// resumes the download. Two calls at once are safe. Errors: those of fetch_file(), and rejected when the program can't
+/// be written.
 Status install_tool(Tools& tools, const ToolSource& source, const std::filesystem::path& place,
                     const std::stop_token& stop);
 
-/// Where this process gathers what comes: its size tells how much that is.
+/// Returns the file that this process downloads into. Its size shows the progress.
 std::filesystem::path draft_of(const std::filesystem::path& place);
 
 }  // namespace tbx

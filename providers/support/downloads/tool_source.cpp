@@ -52,7 +52,7 @@ bool is_checksum(std::string_view word) {
   return word.size() == digits && std::ranges::all_of(word, [](unsigned char c) { return std::isxdigit(c) != 0; });
 }
 
-/// "*" before a name means that the file was read as it is.
+/// Whether the rest of a checksum line names this file, or no file. A "*" before the name marks binary mode.
 bool names(std::string_view rest, std::string_view file) {
   rest.remove_prefix(std::min(rest.find_first_not_of(" *"), rest.size()));
   return rest.empty() || rest == file;

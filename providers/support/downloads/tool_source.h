@@ -1,4 +1,4 @@
-// Where the makers of talosctl, kubectl and helm publish their programs, and the checksums of those.
+// Where the makers of talosctl, kubectl and helm publish their programs and checksums.
 #pragma once
 
 #include <string>
@@ -9,30 +9,32 @@
 
 namespace tbx {
 
-/// As Go names systems and processors: "windows", "amd64".
+/// A system and a processor, with Go's names: "windows", "amd64".
 struct Platform {
   std::string system;
   std::string processor;
 };
 
-/// What this tbx was built for. On an ARM64 Windows one for x64 runs emulated, and so do the tools that fit it.
+/// Returns the platform that this tbx was built for. On ARM64 Windows, an x64 tbx runs emulated, and so do its tools.
 Platform this_platform();
 
 struct ToolSource {
   std::string url;
   std::string checksums_url;
-  std::string file;        ///< its name in the list of checksums
-  std::string in_archive;  ///< the program's path in it; empty: the file is the program itself
+  std::string file;        ///< the download's name in the list of checksums
+  std::string in_archive;  ///< the program's path in the archive; empty if the download is the program itself
 };
 
-/// Pre: `tool` is one of those three.
+/// Pre: `tool` is talosctl, kubectl or helm.
 ToolSource source_of(std::string_view tool, const Version& version, const Platform& platform);
 
-/// The same at a mirror: `https://` gives way to its address, "https://mirror.example/tbx/github.com/siderolabs/…".
-/// rejected when `mirror` is neither https nor http on this machine, or has a password in it.
+/// Points the source at a mirror, whose address replaces `https://`:
+/// "https://mirror.example/tbx/github.com/siderolabs/…". The error is `rejected` if `mirror` has a password in it, or
+/// is neither https nor http on this machine.
 Result<ToolSource> at_mirror(ToolSource source, std::string_view mirror);
 
-/// 64 lower-case digits of this file, out of what `sha256sum` printed, or of a checksum alone. Empty: there is none.
+/// Finds the file's checksum in the output of `sha256sum`, or in a text with only a checksum. Returns 64 lower-case
+/// digits, or an empty text if there is none.
 std::string checksum_in(std::string_view list, std::string_view file);
 
 }  // namespace tbx

@@ -16,10 +16,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Where this process' number means something, in few digits: paths may be near to the longest that Windows takes.
+/// Identifies the system in which this process' number is valid. The ID is short, because paths may be close to
+/// Windows' limit.
 std::string own_count() { return sha256_hex(where_processes_are_counted()).substr(0, 4); }
 
-/// `mark`: "4711.3fa2"; of earlier releases "4711".
+/// Whether the process that wrote a draft has ended. `mark` looks like "4711.3fa2", or "4711" from earlier releases.
 bool is_of_the_dead(const std::string& mark) {
   std::int64_t process = 0;
   const char* end = mark.data() + mark.size();

@@ -1,4 +1,4 @@
-// Files that are there whole or not at all: they grow under another name.
+// Writes a file under a temporary name (a draft), so that the file appears whole or not at all.
 #pragma once
 
 #include <filesystem>
@@ -10,26 +10,27 @@
 
 namespace tbx {
 
-/// What stands between a file's name and the mark of the process that writes it.
+/// In a draft's name, this text separates the file's name from the mark of the writing process.
 inline constexpr std::string_view being_written = ".new-";
 
-/// Where this process writes the file for `place` first: beside it, so that one rename is enough.
+/// Returns this process' draft for `place`. The draft lies in the same folder, so that one rename is enough.
 std::filesystem::path draft_beside(const std::filesystem::path& place, std::string_view kind = being_written);
 
 /// The file that a draft becomes.
 std::filesystem::path place_of_draft(const std::filesystem::path& draft);
 
-/// What processes left in a folder that were killed; of the file with this name, or of any. Those whose processes are
-/// counted elsewhere, as in WSL or a container that shares the folder, may live, and are none.
+/// Returns the drafts that killed processes left in a folder: drafts of the file `name`, or all if `name` is empty.
+/// Drafts from another system that shares the folder, such as WSL or a container, are left out: their processes may
+/// still run.
 std::vector<std::filesystem::path> left_drafts(const std::filesystem::path& folder,
                                                std::string_view kind = being_written, std::string_view name = {});
 void remove_left_drafts(const std::filesystem::path& folder, std::string_view kind = being_written);
 
-/// Gives it its name, in place of a file that had it. Errors: rejected.
+/// Renames the draft to `place`, replacing any existing file. Errors: rejected.
 Status keep_draft(const std::filesystem::path& place);
 
-/// The same for a file that has the same content whoever makes it: one that another process put there meanwhile, and
-/// may use already, is as good.
+/// Works like keep_draft(), for a file whose content is the same whoever writes it. If another process has put the file
+/// there meanwhile, and may already use it, that counts as success.
 Status keep_draft_unless_there(const std::filesystem::path& place);
 
 /// "FILE can't be written: no space left on device"

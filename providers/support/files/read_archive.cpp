@@ -1,4 +1,4 @@
-// Reads the form that every tar writes: blocks of 512 bytes, before each file one that describes it (POSIX ustar).
+// Reads the format that every tar writes (POSIX ustar): blocks of 512 bytes, with a header block before each file.
 #include "providers/support/files/read_archive.h"
 
 #include <algorithm>
@@ -46,7 +46,8 @@ bool has_right_checksum(std::string_view header) {
 }
 
 std::string path_of_entry(std::string_view header) {
-  // GNU tar writes a space after "ustar", and uses the bytes differently that hold the folder of a long path in POSIX.
+  // POSIX stores the folder of a long path at byte 345. GNU tar, which writes a space after "ustar", stores other data
+  // there.
   const bool has_folder = header.substr(257, 5) == "ustar" && header[262] == '\0';
   const std::string_view folder = has_folder ? field(header, 345, 155) : "";
   std::string path = folder.empty() ? "" : fmt::format("{}/", folder);

@@ -1,4 +1,4 @@
-// One file out of a .tar.gz.
+// Extracts one file from a .tar.gz.
 #pragma once
 
 #include <cstddef>
@@ -9,8 +9,8 @@
 
 namespace tbx {
 
-/// `name`: with the folders that it lies in, "linux-amd64/helm". `malformed_answer` when this is no whole archive, when
-/// it unpacks to more than `most_bytes`, or when no such file is in it.
+/// `name` is the full path in the archive, such as "linux-amd64/helm". The error is `malformed_answer` if the archive
+/// is damaged, unpacks to more than `most_bytes`, or lacks the file.
 Result<std::string> file_in_archive(std::string_view tar_gz, std::string_view name, std::size_t most_bytes);
 
 }  // namespace tbx

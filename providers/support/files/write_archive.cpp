@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t tar_block = 512;
 
-/// Of a header, by POSIX: where each field begins. All that is left out is zero.
+/// The offsets of the fields in a POSIX tar header. All other fields stay zero.
 struct TarField {
   static constexpr std::size_t name = 0, mode = 100, size = 124, time = 136, checksum = 148, kind = 156, magic = 257;
 };
@@ -34,7 +34,7 @@ std::string tar_header(const ArchiveMember& member, std::int64_t changed_at) {
   put(header, TarField::time, fmt::format("{:011o}", std::max<std::int64_t>(changed_at, 0)));
   put(header, TarField::kind, "0");
   put(header, TarField::magic, std::string_view("ustar\00000", 8));
-  // Counted with blanks in its own place.
+  // The checksum is computed with spaces in its own field.
   put(header, TarField::checksum, "        ");
   const auto sum = std::accumulate(header.begin(), header.end(), 0U, [](unsigned total, char letter) {
     return total + static_cast<unsigned char>(letter);
@@ -53,7 +53,7 @@ std::string gzip(std::string_view text) {
       deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, window_with_gzip_header, usual_memory, Z_DEFAULT_STRATEGY);
   TBX_ASSERT(began == Z_OK, "there is not enough memory to pack the report");
   std::string packed(deflateBound(&stream, static_cast<uLong>(text.size())), '\0');
-  // zlib reads only, but its type does not say so.
+  // zlib only reads the input, but its pointer type is not const.
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
   stream.avail_in = static_cast<uInt>(text.size());
   stream.next_out = reinterpret_cast<Bytef*>(packed.data());

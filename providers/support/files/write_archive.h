@@ -1,4 +1,4 @@
-// Several texts as one .tar.gz, which Windows opens by itself.
+// Packs several texts into one .tar.gz, which Windows opens without extra tools.
 #pragma once
 
 #include <cstdint>
@@ -18,11 +18,11 @@ struct ArchiveMember {
   std::string text;
 };
 
-/// In the format of POSIX (ustar), packed by gzip. The same input gives the same bytes. `changed_at`: seconds since
-/// 1970, of every member.
+/// Returns a POSIX (ustar) archive, compressed by gzip. The same input gives the same bytes. `changed_at` is every
+/// member's modification time, in seconds since 1970.
 std::string pack_archive(const std::vector<ArchiveMember>& members, std::int64_t changed_at);
 
-/// For its owner alone, and whole or not at all. Error: rejected, it can't be written.
+/// Writes the archive whole or not at all, readable only by its owner. The error is `rejected` if it can't be written.
 Status write_archive(const std::filesystem::path& path, const std::vector<ArchiveMember>& members,
                      std::int64_t changed_at);
 

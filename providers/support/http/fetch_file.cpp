@@ -16,9 +16,9 @@ namespace {
 
 constexpr std::size_t largest_file = 1U << 30U;
 constexpr double seconds_for_text = 120;
-/// Long enough for a slow connection. curl itself gives up when nothing arrives any more.
+/// This deadline is long enough for a slow connection. curl itself gives up when nothing arrives any more.
 constexpr double seconds_for_file = 4 * 3600;
-/// Attempts for a connection that breaks often, but transfers something each time.
+/// Limits the attempts on a connection that breaks often, but transfers something each time.
 constexpr int most_attempts = 20;
 
 /// A redirect never leads from https to http. Plain http is allowed only for a mirror on this machine.
@@ -40,7 +40,7 @@ std::string words_of_curl(std::string_view printed) {
 
 constexpr int http_error = 22;
 
-/// "The requested URL returned error: 503"; 0 for anything else.
+/// Returns the status in "The requested URL returned error: 503", or 0 for any other output.
 int http_status(const CommandOutput& output) {
   const std::string why = words_of_curl(output.err);
   const std::size_t colon = why.rfind(": ");

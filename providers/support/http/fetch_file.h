@@ -1,5 +1,5 @@
-// Files of the internet, by the program curl, which every Windows has since 2018: it knows the user's proxies, trusts
-// whom the system trusts, and goes on with what broke off.
+// Downloads files with curl, which every Windows has had since 2018. curl knows the user's proxies, trusts the system's
+// certificates, and resumes broken downloads.
 #pragma once
 
 #include <filesystem>
@@ -10,17 +10,18 @@
 
 namespace tbx {
 
-/// A short text, such as a list of checksums.
+/// Downloads a short text, such as a list of checksums.
 Result<std::string> fetch_text(Tools& tools, const std::string& url, std::stop_token stop);
 
 struct WantedFile {
   std::string url;
   std::string checksum;         ///< SHA-256, 64 lower-case digits
-  std::filesystem::path draft;  ///< where it comes to; what lies there of it already is not fetched again
+  std::filesystem::path draft;  ///< the file to download into; bytes that it already holds are not fetched again
 };
 
-/// The whole file, which has that checksum. The draft stays, also when the download breaks off. Errors: rejected and
-/// unreachable as curl says, malformed_answer when something else came, cancelled, timed_out.
+/// Returns the file's contents, verified against the checksum. The draft stays, even if the download breaks off.
+/// Errors: rejected or unreachable, depending on curl's error; malformed_answer for a wrong checksum; cancelled;
+/// timed_out.
 Result<std::string> fetch_file(Tools& tools, const WantedFile& file, const std::stop_token& stop);
 
 }  // namespace tbx

@@ -25,14 +25,14 @@ using asio::ip::tcp;
 using Request = http::request<http::empty_body>;
 using Response = http::response<http::string_body>;
 
-/// Of one connection, which asks for one text: so nobody can hold the few that there are for long.
+/// The time limit of a connection, which serves one request. So no client can hold one of the few connections for long.
 constexpr auto longest_exchange = std::chrono::seconds(10);
 constexpr int most_connections = 32;
 constexpr std::uint32_t largest_request_bytes = 16 * 1024;
-/// Before the next try, when the system has no socket left.
+/// How long the server waits before it accepts again, when the system has no socket left.
 constexpr auto pause_without_sockets = std::chrono::milliseconds(200);
 
-/// A web page that leads its own name here still sends that name.
+/// Checks the Host header: a web page that points its own domain at 127.0.0.1 still sends that domain.
 bool is_for_this_computer(std::string_view host) {
   host = host.substr(0, host.find(':'));
   return host == "127.0.0.1" || beast::iequals(host, "localhost");
@@ -48,9 +48,9 @@ Response refusal(http::status status, std::string why) {
 }  // namespace
 
 struct TextServer::Inside {
-  std::mutex mutex;  ///< of the texts
+  std::mutex mutex;  ///< guards `texts`
   std::map<std::string, std::function<ServedText()>, std::less<>> texts;
-  int connections = 0;  ///< for the thread alone, as all below
+  int connections = 0;  ///< only the server's thread uses this member and those below
   asio::io_context context;
   tcp::acceptor acceptor{context};
   std::thread thread;
@@ -74,7 +74,7 @@ struct TextServer::Inside {
     return response;
   }
 
-  /// Empty: there is nothing at this path.
+  /// Returns an empty function if nothing is served at this path.
   std::function<ServedText()> maker_of(std::string_view path) {
     const std::lock_guard lock(mutex);
     const auto found = texts.find(path);
@@ -95,7 +95,7 @@ struct TextServer::Inside {
     response.set("Cross-Origin-Resource-Policy", "same-origin");
     response.keep_alive(false);
     response.prepare_payload();
-    // The length stays that of the whole text.
+    // The answer to HEAD has no body, but keeps the Content-Length of the whole text.
     if (parser.get().method() == http::verb::head) response.body().clear();
     co_await http::async_write(stream, response, asio::use_awaitable);
     beast::error_code ignored;
@@ -109,7 +109,7 @@ struct TextServer::Inside {
         asio::steady_timer pause(context, pause_without_sockets);
         co_await pause.async_wait(asio::use_awaitable);
       } else if (connections < most_connections) {
-        // Whoever goes away, or sends what is no request, ends only the own connection.
+        // A client that disconnects or sends a bad request ends only its own connection.
         asio::co_spawn(context, serve(beast::tcp_stream(std::move(socket))), [](const std::exception_ptr&) {});
       }
     }
@@ -132,7 +132,7 @@ Result<std::unique_ptr<TextServer>> TextServer::listen(int port) {
   beast::error_code error;
   inside->acceptor.open(here.protocol(), error);
 #ifndef _WIN32
-  // A port that was used a moment ago is free. On Windows this would let two programs listen there.
+  // This option lets tbx reuse a port that was just closed. On Windows it would let two programs listen on one port.
   if (!error) inside->acceptor.set_option(tcp::acceptor::reuse_address(true), error);
 #endif
   if (!error) inside->acceptor.bind(here, error);

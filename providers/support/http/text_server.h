@@ -1,4 +1,4 @@
-// A small web server for this computer alone: it shows texts, and takes nothing.
+// A small read-only web server that serves texts to this computer only.
 #pragma once
 
 #include <functional>
@@ -14,21 +14,22 @@ struct ServedText {
   std::string text;
 };
 
-/// Listens on 127.0.0.1 while it exists. Only those who ask for `localhost` or `127.0.0.1` get an answer: else any web
-/// page could read it under a name of its own that leads here (DNS rebinding).
+/// The server listens on 127.0.0.1 while it exists. It answers only requests for `localhost` or `127.0.0.1`: otherwise
+/// any web page could read the texts by pointing its own domain here (DNS rebinding).
 class TextServer {
  public:
-  /// `port`: 0 takes a free one. Error: another program listens there.
+  /// Port 0 picks a free port. Fails if another program listens on the port.
   static Result<std::unique_ptr<TextServer>> listen(int port);
-  /// At once, whoever is being answered.
+  /// Stops the server at once, even in the middle of an answer.
   ~TextServer();
   TextServer(const TextServer&) = delete;
   TextServer& operator=(const TextServer&) = delete;
 
   int port() const;
-  /// What GET `path` gets from now on. For any thread.
+  /// Sets the answer to GET `path` from now on. Any thread may call this.
   void show(const std::string& path, ServedText text);
-  /// The same, made anew for each who asks. `make` is called by the server's thread alone, and never once it is gone.
+  /// Calls `make` for each request instead. Only the server's thread calls `make`, and never after the server is
+  /// destroyed.
   void show(const std::string& path, std::function<ServedText()> make);
 
  private:

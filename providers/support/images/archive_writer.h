@@ -1,4 +1,4 @@
-// Many files as one.
+// Packs many files into one ISO or cpio archive.
 #pragma once
 
 #include <archive.h>
@@ -14,29 +14,29 @@
 
 namespace tbx {
 
-/// That are read and written at once.
+/// How many bytes are read or written at a time.
 inline constexpr std::size_t archive_piece_bytes = 1U << 20U;
 
 class ArchiveWriter {
  public:
   enum class Format {
-    iso9660,  ///< with the names as they are (Rock Ridge)
+    iso9660,  ///< keeps the file names unchanged (Rock Ridge)
     cpio      ///< files of 8 GiB at most; Windows' tar opens it
   };
-  /// `label`: of a medium: capitals, digits and _, at most 32.
+  /// `label` is the volume label of an ISO: at most 32 capitals, digits and _.
   ArchiveWriter(const std::filesystem::path& to, Format format, const std::string& label = {});
 
-  /// Without finish() the archive stays as it is: libarchive would fill up the file that was begun, which may be
-  /// gigabytes.
+  /// Without finish(), the archive stays incomplete. Otherwise libarchive would pad the file that was begun, which may
+  /// take gigabytes.
   ~ArchiveWriter() { stream_.setstate(std::ios::failbit); }
   ArchiveWriter(const ArchiveWriter&) = delete;
   ArchiveWriter& operator=(const ArchiveWriter&) = delete;
 
-  // `name`: with slashes. Errors: rejected when something can't be read or written, cancelled.
-  /// Gives the SHA-256 of the file.
+  // In both functions, `name` has forward slashes. Errors: rejected when a read or write fails, cancelled.
+  /// Returns the SHA-256 of the file.
   Result<std::string> add_file(const std::string& name, const std::filesystem::path& from, const std::stop_token& stop);
   Status add_text(const std::string& name, std::string_view text);
-  /// Before this the archive is not whole.
+  /// The archive is complete only after this call.
   Status finish();
 
  private:

@@ -98,7 +98,7 @@ class Drafts {
   std::map<std::string, std::string> sums;
 };
 
-/// Returns its checksum.
+/// Unpacks the current file into a draft beside `place`, and returns the file's checksum.
 Result<std::string> unpack(Reader& reader, const fs::path& place, const std::stop_token& stop) {
   std::error_code error;
   fs::create_directories(place.parent_path(), error);
@@ -164,7 +164,7 @@ Result<BundledFiles> unpack_bundle(const fs::path& bundle,
   while (true) {
     const auto name = reader.next();
     if (!name) return tl::unexpected(name.error());
-    if (name->empty()) return reader.damaged();  // it ends before its list of checksums
+    if (name->empty()) return reader.damaged();  // the bundle ends before its list of checksums
     if (*name == list_of_sums) break;
     const auto place = place_of(*name);
     if (!place) return tl::unexpected(place.error());

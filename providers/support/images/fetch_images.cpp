@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A single download would often wait for its registry between two layers.
+/// Images download in parallel, because a single download often waits for its registry between two layers.
 constexpr std::size_t images_at_once = 3;
 /// Talos looks at each volume whose label begins with TALOS_. Source: Talos 1.12,
 /// internal/app/machined/pkg/controllers/cri/image_cache_config.go.
@@ -105,7 +105,7 @@ Error worst_of(const std::vector<Result<StoredImage>>& images, const std::vector
           "What was downloaded is kept: run the same command again to continue."};
 }
 
-/// The image arrived complete, so the drive has damaged it.
+/// Deletes a stored image with a wrong checksum. The image arrived complete, so the drive has damaged it.
 tl::unexpected<Error> damaged(const StoredImage& image) {
   std::error_code ignored;
   fs::remove_all(image.folder, ignored);

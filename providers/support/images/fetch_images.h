@@ -1,4 +1,4 @@
-// All container images of a cluster, fetched once, on one medium for all of its nodes.
+// Fetches all container images of a cluster once, onto one medium for all of its nodes.
 #pragma once
 
 #include <filesystem>
@@ -13,13 +13,13 @@ namespace tbx {
 
 struct ImageSources {
   Tools& tools;
-  std::filesystem::path talosctl;  ///< of the cluster's Talos, which knows that release's images
-  std::filesystem::path store;     ///< a folder of tbx' own, where images stay for the next medium
+  std::filesystem::path talosctl;  ///< the talosctl of the cluster's Talos release, which knows that release's images
+  std::filesystem::path store;     ///< a folder of tbx, where images stay for the next medium
   ImagesOfCharts images_of_charts;
 };
 
-/// Writes the medium `iso`. Returns what is on it, by name. Errors: unreachable when nothing comes any more; what
-/// talosctl and helm say; rejected when a file can't be written; cancelled. What has come is kept.
+/// Writes the medium `iso`, and returns its images, sorted by name. Errors: unreachable when a download stalls; those
+/// of talosctl and helm; rejected when a file can't be written; cancelled. Downloaded data is kept after an error.
 Result<std::vector<StoredImage>> fetch_images(const ImageSources& sources, const FetchImages& wish,
                                               const ApplyContext& context, const std::filesystem::path& iso,
                                               const std::stop_token& stop);

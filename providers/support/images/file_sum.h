@@ -1,4 +1,4 @@
-// The checksum of a file, however large it is.
+// Computes the checksum of a file of any size.
 #pragma once
 
 #include <filesystem>
@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// SHA-256, 64 lower-case digits; that of nothing where the file can't be read.
+/// Returns the SHA-256 as 64 lower-case digits. A file that can't be read counts as empty.
 std::string sum_of_file(const std::filesystem::path& file);
 
 }  // namespace tbx

@@ -13,16 +13,16 @@
 
 namespace tbx {
 
-/// Those that the charts of the file name, for this release of Kubernetes.
+/// Returns the images that the cluster file's charts name, for this release of Kubernetes.
 using ImagesOfCharts = std::function<Result<std::vector<std::string>>(
     const ClusterSpec& spec, const std::string& kubernetes_version, const std::stop_token& stop)>;
 
-/// Those of Kubernetes and etcd, as this talosctl names them. `kubernetes_version`: with the leading v.
+/// Returns the images of Kubernetes and etcd, as this talosctl lists them. `kubernetes_version` has the leading v.
 Result<std::vector<std::string>> images_of_kubernetes(Tools& tools, const std::filesystem::path& talosctl,
                                                       const ClusterSpec& spec, const std::string& kubernetes_version,
                                                       const std::stop_token& stop);
 
-/// Without those that run on control planes alone.
+/// Removes the images that run only on control planes.
 std::vector<std::string> that_may_move(std::vector<std::string> images);
 
 }  // namespace tbx

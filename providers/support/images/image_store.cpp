@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Long enough for the largest image of an addon on a slow connection.
+/// This deadline is long enough for the largest image of an addon on a slow connection.
 constexpr double seconds_for_an_image = 3600;
 constexpr std::size_t digits = 16;
 

@@ -1,4 +1,4 @@
-// Container images on this machine, each in a folder of its own, laid out as Talos' image cache has them.
+// Stores container images on this machine, each in its own folder, in the layout of Talos' image cache.
 #pragma once
 
 #include <cstdint>
@@ -13,24 +13,24 @@ namespace tbx {
 
 struct StoredImage {
   std::string name;
-  std::string digest;      ///< of its manifest, as its registry gives it: "sha256:" and 64 digits
-  std::int64_t bytes = 0;  ///< as they came
+  std::string digest;      ///< the manifest's digest, as the registry gives it: "sha256:" and 64 digits
+  std::int64_t bytes = 0;  ///< the downloaded size
   std::filesystem::path folder = {};
   bool operator==(const StoredImage&) const = default;
 };
 
 class ImageStore {
  public:
-  /// `arch`: amd64 or arm64.
+  /// `arch` is amd64 or arm64.
   ImageStore(Tools& tools, std::filesystem::path folder, std::string arch)
       : tools_(tools), folder_(std::move(folder)), arch_(std::move(arch)) {}
 
-  /// By talosctl, unless it is there. Killed at any moment it leaves nothing that is taken for whole, and the layers
-  /// that had come are not fetched again. What came damaged is fetched anew: talosctl does not see it. Several threads
-  /// at once for different images, and several processes for the same ones.
+  /// Fetches the image with talosctl, unless it is already stored. A killed process leaves nothing that looks complete,
+  /// and finished layers are not fetched again. Damaged layers, which talosctl does not notice, are fetched anew.
+  /// Several threads may fetch different images at once, and several processes may fetch the same image.
   Result<StoredImage> fetch(const std::string& image, const std::stop_token& stop) const;
 
-  /// All that lies there, whole or not.
+  /// Returns the size of everything in the store, including unfinished downloads.
   std::int64_t bytes() const;
 
  private:

@@ -17,9 +17,9 @@ struct ServicePath {
   std::string path;  ///< "/api/v1/write"
 };
 
-/// By POST, through the Kubernetes API: so it needs no route, and no other login than that of the kubeconfig. The
-/// request has no Content-Type. `credentials`: the folder `_out/<cluster>`. Errors: unreachable without a kubeconfig
-/// there; else those of kubectl.
+/// Sends a POST through the Kubernetes API, so the service needs no route, and the kubeconfig is the only login. The
+/// request has no Content-Type. `credentials` is the folder `_out/<cluster>`. Errors: unreachable if that folder has no
+/// kubeconfig; else those of kubectl.
 Status post_to_service(Tools& tools, const std::filesystem::path& credentials, const ServicePath& to, std::string body,
                        std::stop_token stop = {});
 

@@ -13,7 +13,7 @@ namespace tbx {
 
 namespace {
 
-/// Short, because the user is waiting and the password may also be in the file.
+/// The deadline is short, because the user is waiting and the password may also be in the cluster file.
 constexpr double deadline_seconds = 8;
 
 }  // namespace

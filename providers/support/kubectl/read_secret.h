@@ -10,8 +10,8 @@
 
 namespace tbx {
 
-/// Returns its decoded values by key, within a few seconds. `credentials`: the folder `_out/<cluster>`. Errors:
-/// unreachable without a kubeconfig there; else those of kubectl.
+/// Returns the Secret's decoded values by key, within a few seconds. `credentials` is the folder `_out/<cluster>`.
+/// Errors: unreachable if that folder has no kubeconfig; else those of kubectl.
 Result<std::map<std::string, std::string>> read_secret(Tools& tools, const std::filesystem::path& credentials,
                                                        const std::string& namespace_name, const std::string& name);
 

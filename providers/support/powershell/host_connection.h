@@ -13,11 +13,12 @@ class HostConnection {
  public:
   virtual ~HostConnection() = default;
 
-  /// Another PowerShell on the host; its first request starts it. `first_answer_seconds`: how long that start may take.
+  /// Opens another PowerShell on the host, which starts with its first request. The start may take
+  /// `first_answer_seconds`.
   virtual std::unique_ptr<PowerShell> open_powershell(double first_answer_seconds) const = 0;
   virtual HostFiles& files() = 0;
-  /// The host's ID for the process of tbx, by which it tells whether a lock is abandoned. 0 if it can't see the
-  /// process.
+  /// Returns tbx's process ID on the host, which uses the ID to detect abandoned locks. Returns 0 if the host can't see
+  /// the process.
   virtual std::int64_t own_process() const = 0;
 };
 

@@ -29,14 +29,14 @@ namespace {
 
 std::atomic<pid_t> attached{0};
 
-/// What the terminal sends, such as Ctrl-C, reaches both programs anyway.
+/// Forwards only signals that a program sent. Signals from the terminal, such as Ctrl-C, reach both programs anyway.
 void pass_on(int signal_number, siginfo_t* info, void*) {
   const pid_t process = attached;
   const bool is_sent_by_program = info->si_code <= 0;
   if (process > 0 && is_sent_by_program) kill(process, signal_number);
 }
 
-/// While one exists, signals go to the attached program, and don't end this one.
+/// While this object exists, signals go to the attached program, and don't end tbx.
 class PassSignalsOn {
  public:
   PassSignalsOn() {

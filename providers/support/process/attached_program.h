@@ -1,4 +1,4 @@
-// A program that takes this one's place at the terminal, until it ends.
+// Runs a program that takes over the terminal from tbx until it ends.
 #pragma once
 
 #include <filesystem>
@@ -9,9 +9,9 @@
 
 namespace tbx {
 
-/// Starts it with our streams, folder and environment, and waits for its end. Signals are passed on to it. Returns its
-/// exit code: 128 and the signal's number if a signal ended it, as in a shell. Error: it can't be started. Not for
-/// Windows, where nothing needs this.
+/// Starts the program with tbx's streams, folder and environment, forwards signals to it, and waits for its end.
+/// Returns its exit code, or 128 plus the number of the signal that ended it, as a shell does. Fails if the program
+/// can't be started, and always on Windows, where nothing needs this function.
 Result<int> run_attached(const std::filesystem::path& program, std::vector<std::string> arguments);
 
 }  // namespace tbx

@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Since 1970. For texts: specs/base/time_text.h.
+/// Returns the seconds since 1970. specs/base/time_text.h formats them.
 inline std::int64_t seconds_now() {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   return std::chrono::duration_cast<std::chrono::seconds>(now).count();

@@ -1,11 +1,11 @@
-// Where the program lies that runs here.
+// Finds the executable file of the running program.
 #pragma once
 
 #include <filesystem>
 
 namespace tbx {
 
-/// Its file, with its full path; empty where the system does not tell.
+/// Returns the full path, or an empty path if the system does not tell it.
 std::filesystem::path own_program();
 
 }  // namespace tbx

@@ -1,5 +1,4 @@
-// The course of a run in the log of --log: its rounds, retries, failures and refusals, between the calls that they
-// explain.
+// Writes a run's rounds, retries, failures and refusals into the log of --log, between the calls that they explain.
 #pragma once
 
 #include "engine/run/events.h"

@@ -27,7 +27,7 @@ fs::path folder_in(const char* variable) {
   return folder.is_absolute() ? folder : fs::path();
 }
 
-/// "talosctl-1.13.12.exe" -> 1.13.12. What is still being fetched ends otherwise.
+/// "talosctl-1.13.12.exe" -> 1.13.12. An unfinished download has another ending, so it does not match.
 std::optional<Version> version_of_file(std::string_view file, const std::string& tool) {
   const std::string beginning = tool + "-";
   if (!file.starts_with(beginning) || !file.ends_with(program_ending)) return std::nullopt;

@@ -1,5 +1,5 @@
-// The folder of tbx' own in which `tbx tools SPEC --install` puts tools: each release beside the others, since clusters
-// differ in what they need.
+// The folder in which `tbx tools SPEC --install` puts tools. Releases lie side by side, since different clusters need
+// different ones.
 #pragma once
 
 #include <filesystem>
@@ -10,20 +10,20 @@
 
 namespace tbx {
 
-/// %LOCALAPPDATA%\tbx\NAME, elsewhere ${XDG_DATA_HOME:-~/.local/share}/tbx/NAME, for what tbx keeps for all clusters.
-/// It need not be there. Empty: this user has no such place.
+/// Returns a place for data that all clusters share: %LOCALAPPDATA%\tbx\NAME on Windows, else
+/// ${XDG_DATA_HOME:-~/.local/share}/tbx/NAME. It may not exist yet. The path is empty if this user has no such folder.
 std::filesystem::path own_folder(const char* name);
 
-/// own_folder("tools")
+/// Returns own_folder("tools").
 std::filesystem::path own_tools_folder();
 
-/// Where that release of a tool lies, or would: "talosctl-1.13.12", on Windows with .exe.
+/// Returns the path for this release of a tool, installed or not: "talosctl-1.13.12", on Windows with .exe.
 std::filesystem::path own_tool(const std::string& tool, const Version& version);
 
-/// Of the releases of a tool that lie there the one that fits best; empty: none fits.
+/// Returns the installed release of a tool that fits best, or an empty path if none fits.
 std::filesystem::path fitting_own_tool(const std::string& tool, const ReleaseRange& fitting);
 
-/// The one that comes nearest: the newest that is not too new, else the oldest. Empty: none lies there.
+/// Returns the newest installed release that is not too new, else the oldest. The path is empty if none is installed.
 std::filesystem::path nearest_own_tool(const std::string& tool, const ReleaseRange& fitting);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// Which releases of a tool fit, by their minor releases.
+// Describes which minor releases of a tool fit.
 #pragma once
 
 #include <compare>
@@ -8,24 +8,24 @@
 
 namespace tbx {
 
-/// 1.13
+/// A release without its patch number, such as 1.13.
 struct MinorRelease {
   int major = 0;
   int minor = 0;
   auto operator<=>(const MinorRelease&) const = default;
 };
 
-/// Both ends fit, too.
+/// The range includes both ends.
 struct ReleaseRange {
   MinorRelease oldest;
   MinorRelease newest{std::numeric_limits<int>::max(), 0};
-  MinorRelease best = {};  ///< the one to take of several that are there; of none such: the newest
+  MinorRelease best = {};  ///< the preferred release; if it is not installed, tbx takes the newest that fits
   bool operator==(const ReleaseRange&) const = default;
 
   bool holds(const MinorRelease& release) const { return oldest <= release && release <= newest; }
 };
 
-/// By the tool: "talosctl".
+/// Maps a tool's name, such as "talosctl", to its range.
 using FittingReleases = std::map<std::string, ReleaseRange>;
 
 }  // namespace tbx

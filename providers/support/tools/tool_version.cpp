@@ -32,7 +32,7 @@ std::string version_in(std::string_view printed) {
     const auto begin = std::ranges::find_if(printed, is_part);
     const auto end = std::find_if_not(begin, printed.end(), is_part);
     const std::string word(begin, end);
-    // A tool that somebody built himself may say only "v4.1".
+    // A tool that was built from source may print only "v4.1".
     for (const std::string& text : {word, word + ".0"}) {
       if (const auto version = parse_version(text); version && word.starts_with('v')) return format_version(*version);
     }

@@ -1,4 +1,4 @@
-// Which release a tool is of.
+// Finds out which release of a tool is installed.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@
 
 namespace tbx {
 
-/// By one call that speaks to nobody. What keeps it from answering is told in the problem.
+/// Asks the tool with one call that needs no network. If the tool does not answer, the result's `problem` says why.
 ToolHealth ask_version(const std::string& tool, const std::vector<std::string>& arguments);
 
-/// The first version in what a tool printed, such as v1.35.0; empty: there is none.
+/// Returns the first version in a tool's output, such as v1.35.0, or an empty text if there is none.
 std::string version_in(std::string_view printed);
 
 }  // namespace tbx

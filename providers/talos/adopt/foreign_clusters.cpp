@@ -26,7 +26,7 @@ namespace {
 
 using nlohmann::json;
 
-/// By the VM's ID, since names are not unique.
+/// Returns the running VMs whose Talos port is open. Each is identified by the VM's ID, since names are not unique.
 std::vector<NodeReach> open_machines(const HostState& host, const std::stop_token& stop) {
   std::vector<std::string> addresses;
   for (const Machine& machine : host.machines) {
@@ -40,13 +40,17 @@ std::vector<NodeReach> open_machines(const HostState& host, const std::stop_toke
     const auto address = std::ranges::find_if(
         machine.addresses, [&](const std::string& each) { return ports.at(each) == PortAnswer::open; });
     if (address != machine.addresses.end()) {
-      open.push_back({machine.id, false, *address, "", true, PortAnswer::open});
+      open.push_back({.node = machine.id,
+                      .host_address = *address,
+                      .node_address = "",
+                      .was_booted = true,
+                      .port = PortAnswer::open});
     }
   }
   return open;
 }
 
-/// The disk that Talos was installed to.
+/// Returns the size, in GiB, of the disk that Talos is installed on.
 std::int64_t disk_size(const std::vector<TalosResource>& resources, const std::string& install_disk) {
   for (const TalosResource& resource : resources) {
     const bool is_it =
@@ -56,7 +60,7 @@ std::int64_t disk_size(const std::vector<TalosResource>& resources, const std::s
   return 0;
 }
 
-/// One search, with what it needs along the way.
+/// Holds the state of one search for clusters.
 class Search {
  public:
   Search(Talosctl& talosctl, const std::filesystem::path& work, const HostState& host, const std::stop_token& stop)
@@ -92,7 +96,7 @@ class Search {
     }
   }
 
-  /// Two more questions, which no other look of tbx asks.
+  /// Asks for the host name and the disks, which only adoption needs.
   std::vector<TalosResource> ask_for_more(const NodeAnswer& answer) {
     std::vector<TalosResource> resources;
     for (const char* type : {"HostnameStatuses.net.talos.dev", "Disks.block.talos.dev"}) {
@@ -140,7 +144,7 @@ class Search {
     return NodeOfCluster{cluster, cluster_id_from(config_text(node.running, "cluster.id")), std::move(node)};
   }
 
-  /// Only now is it known which of them are control planes, and what etcd calls them.
+  /// Asks about etcd in a second pass, because only the first pass reveals the control planes and their names in etcd.
   EtcdState etcd_of(const FoundCluster& cluster, const std::vector<NodeAnswer>& answers) {
     std::vector<NodeAnswer> members;
     for (const FoundNode& node : cluster.nodes) {
@@ -174,7 +178,7 @@ Result<FoundClusters> find_foreign_clusters(Tools& tools, const std::filesystem:
   const auto folder = PrivateWorkFolder::make(work);
   if (!folder) return tl::unexpected(folder.error());
   Talosctl talosctl(tools, talosconfig);
-  // The generator wants secrets. Those of no cluster will do: they are taken out of what is compared.
+  // The config generator needs secrets. Throwaway ones will do, because secrets are masked before the comparison.
   const std::string secrets = text_from_path(credential_paths(folder->path()).secrets);
   const auto made = talosctl.ask(Talosctl::offline({"gen", "secrets", "-o", secrets}), stop);
   if (!made) return tl::unexpected(made.error().error);

@@ -1,4 +1,4 @@
-// Clusters of Talos in VMs that tbx did not make, found with somebody's talosconfig. Nothing is changed in them.
+// Finds Talos clusters in VMs that tbx did not make, with the user's talosconfig. Changes nothing in them.
 #pragma once
 
 #include <filesystem>
@@ -9,10 +9,9 @@
 
 namespace tbx {
 
-/// Asks every running VM that tbx did not make and whose Talos port is open, each by itself: no name and no address in
-/// the talosconfig has to be right. Clusters that were taken over as a whole are left out. `work`: a folder for files
-/// that tbx needs meanwhile; no secret of a cluster gets there. Errors: talosctl is not there, or `work` can't be
-/// written.
+/// Asks every running VM that tbx did not make and whose Talos port is open. Each VM is asked directly, so the names
+/// and addresses in the talosconfig need not be right. Fully adopted clusters are left out. `work` is a folder for
+/// temporary files, and gets no secret of any cluster. Fails if talosctl is missing or `work` can't be written.
 Result<FoundClusters> find_foreign_clusters(Tools& tools, const std::filesystem::path& talosconfig,
                                             const std::filesystem::path& work, const HostState& host,
                                             const std::stop_token& stop = {});

@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A machine is its own endpoint.
+/// Asks a machine directly, with the machine as its own endpoint.
 Result<std::string> ask_machine(Talosctl& talosctl, const std::string& address, std::vector<std::string> arguments,
                                 const std::stop_token& stop, double deadline_seconds = talos_look_seconds) {
   ToolCall call = talosctl.authenticated({address, {address}}, std::move(arguments));
@@ -29,7 +29,7 @@ Result<std::string> ask_machine(Talosctl& talosctl, const std::string& address, 
   return answer ? Result<std::string>(*std::move(answer)) : tl::unexpected(answer.error().error);
 }
 
-/// One cluster that is saved, with what it takes.
+/// Holds the state of saving one cluster.
 class Saving {
  public:
   Saving(Tools& tools, const fs::path& talosconfig, const fs::path& folder, const FoundCluster& cluster,
@@ -73,7 +73,7 @@ class Saving {
                                                     text_from_path(path)));
   }
 
-  /// Called like the node: the name of its VM may hold what no file name can.
+  /// The file is named after the node, because a VM's name may have characters that file names can't have.
   fs::path config_of(const FoundNode& node) const {
     const auto place = static_cast<std::size_t>(&node - cluster_.nodes.data());
     return credential_paths(folder_).before_adoption / (names_by_tbx(cluster_)[place] + ".yaml");
@@ -101,8 +101,8 @@ class Saving {
     return failure(ErrorKind::rejected, "the snapshot of etcd can't be saved", error.message());
   }
 
-  /// A control plane's config has all of them, a worker's has not. Source: siderolabs/talos 1.6 to 1.14,
-  /// cmd/talosctl/cmd/mgmt/gen/secrets.go.
+  /// Extracts the secrets from a control plane's config, since a worker's config lacks some. Source: siderolabs/talos
+  /// 1.6 to 1.14, cmd/talosctl/cmd/mgmt/gen/secrets.go.
   Status save_secrets() {
     const auto work = PrivateWorkFolder::make(folder_);
     if (!work) return tl::unexpected(work.error());
@@ -123,7 +123,8 @@ class Saving {
     });
   }
 
-  /// It stays only if it opens the cluster: after a change of Talos' keys, the config may have some that no longer do.
+  /// Keeps the new talosconfig only if the cluster accepts it: after a rotation of Talos' keys, the machine config may
+  /// hold outdated ones.
   Status save_talosconfig() {
     std::vector<std::string> endpoints = control_planes_;
     std::ranges::sort(endpoints);
@@ -154,7 +155,7 @@ class Saving {
   const fs::path& folder_;
   const FoundCluster& cluster_;
   const std::stop_token& stop_;
-  std::vector<std::string> control_planes_;  ///< their addresses; not empty
+  std::vector<std::string> control_planes_;  ///< the control planes' addresses; at least one
 };
 
 }  // namespace

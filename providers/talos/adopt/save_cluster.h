@@ -1,4 +1,4 @@
-// What tbx needs of a cluster that it did not make, and what leads back to how the cluster was.
+// Saves the credentials of a cluster that tbx did not make, and a backup of its state before adoption.
 #pragma once
 
 #include <filesystem>
@@ -9,14 +9,14 @@
 
 namespace tbx {
 
-/// Into `folder`, which is _out/<cluster>: first each node's whole machine config and a snapshot of etcd, in the folder
-/// before-adoption, then secrets.yaml, talosconfig and kubeconfig. Only reads from the cluster. `talosconfig`:
-/// somebody's that opens it. Once more is no harm. rejected: the folder has the secrets of another cluster, or those in
-/// the machine configs don't open this one.
+/// Writes into `folder`, which is _out/<cluster>: first each node's whole machine config and a snapshot of etcd, in the
+/// folder before-adoption, then secrets.yaml, talosconfig and kubeconfig. The function only reads from the cluster,
+/// with the user's `talosconfig`, and is safe to repeat. The error is `rejected` if the folder has the secrets of
+/// another cluster, or if the cluster refuses the secrets from its machine configs.
 Status save_foreign_cluster(Tools& tools, const std::filesystem::path& talosconfig, const std::filesystem::path& folder,
                             const FoundCluster& cluster, const std::stop_token& stop = {});
 
-/// Only a kubeconfig, into `folder`, as the control plane at `address` gives it.
+/// Fetches only a kubeconfig from the control plane at `address`, and writes it into `folder`.
 Status save_foreign_kubeconfig(Tools& tools, const std::filesystem::path& talosconfig,
                                const std::filesystem::path& folder, const std::string& address,
                                const std::stop_token& stop = {});
