@@ -27,9 +27,9 @@ left_out=(
   PlanFile.FollowsALinkToTheFolderAndNotOneToTheFile                    # symbolic links
   PlanFile.OfAnAbsoluteValueFileTellsTheRelativeWayOrOnlyItsName        # /far is no absolute path
   TravellingPlans.DisturbAtMostWhatTheyMay                              # replacing a file that is open
-  UsersKubeconfig.KeepsItsModeAndItsSymbolicLink                        # symbolic links
+  UsersKubeconfig.AMergeKeepsTheFilesModeAndSymbolicLink                # symbolic links
   WorldFile.AConvergedWorldComesBackTheSame                             # replacing a file that is open
-  WriteArchive.IsUnpackedByTarToTheSameTexts                            # tar, which Windows has and wine has not
+  WriteArchive.TarUnpacksTheArchiveToTheSameTexts                       # tar, which Windows has and wine has not
 )
 failed=0
 shards=()

@@ -1,4 +1,4 @@
-// A look whose other side takes the question and never answers, through real processes and connections.
+// Stops an observation while the other side hangs. The tests use real processes and connections.
 #include <gtest/gtest.h>
 
 #include <boost/asio.hpp>
@@ -37,7 +37,7 @@ class Answering : public Provider {
 };
 
 struct AStoppedLook : testing::Test {
-  /// A program that reads nothing, says nothing, and does not end.
+  /// Writes a program that reads nothing, prints nothing, and does not end.
   std::string silent_program() {
     const std::filesystem::path file = folder / "silent";
     std::ofstream(file) << "#!/bin/sh\nexec sleep 60\n";
@@ -45,7 +45,7 @@ struct AStoppedLook : testing::Test {
     return file.string();
   }
 
-  /// Is stopped after a moment, and has to be over soon after that.
+  /// Observes, stops the observation after a moment, and expects it to end soon afterwards.
   Observed look_at(std::vector<Provider*> providers) {
     const auto began = std::chrono::steady_clock::now();
     std::stop_source stop;
@@ -65,7 +65,7 @@ struct AStoppedLook : testing::Test {
   Answering host{System::hyperv, [this](Observed& found) { found = stage.found; }};
 };
 
-TEST_F(AStoppedLook, LeavesAHostUnknownWhosePowerShellHangs) {
+TEST_F(AStoppedLook, StoppingWhilePowerShellHangsLeavesTheHostUnknown) {
   const test::EnvironmentVariable program("TBX_POWERSHELL", silent_program());
   LocalPowerShell shell;
   LocalHostFiles files;
@@ -75,7 +75,7 @@ TEST_F(AStoppedLook, LeavesAHostUnknownWhosePowerShellHangs) {
   EXPECT_EQ(found.host.reason, "stopped");
 }
 
-TEST_F(AStoppedLook, LeavesTalosAndEtcdUnknownWhereTalosctlHangs) {
+TEST_F(AStoppedLook, StoppingWhileTalosctlHangsLeavesTalosAndEtcdUnknown) {
   const test::EnvironmentVariable program("TBX_TALOSCTL", silent_program());
   LocalTools tools;
   TalosProvider talos(tools, stage.place.credentials());
@@ -86,7 +86,7 @@ TEST_F(AStoppedLook, LeavesTalosAndEtcdUnknownWhereTalosctlHangs) {
   EXPECT_EQ(found.etcd.presence, Presence::unknown);
 }
 
-TEST_F(AStoppedLook, LeavesKubernetesUnknownWhereOnlyTheSystemBelowTheServerLives) {
+TEST_F(AStoppedLook, StoppingWhileTheApiServerHangsLeavesKubernetesUnknown) {
   boost::asio::io_context context;
   const tcp::acceptor hanging(context, {boost::asio::ip::make_address("127.66.6.9"), 6443});
   for (Machine& machine : stage.found.host.machines) machine.dhcp_address = "127.66.6.9";
@@ -95,7 +95,7 @@ TEST_F(AStoppedLook, LeavesKubernetesUnknownWhereOnlyTheSystemBelowTheServerLive
   EXPECT_EQ(found.kubernetes.reason, "stopped");
 }
 
-TEST_F(AStoppedLook, LeavesRoutesUnknownWhoseServerHangs) {
+TEST_F(AStoppedLook, StoppingWhileTheIngressHangsLeavesRoutesUnknown) {
   test::HttpServer server([](const std::string&) { return test::HttpReply{"", test::Then::hang}; });
   Answering kubernetes(System::kubernetes, [](Observed& found) {
     found.kubernetes.presence = Presence::present;

@@ -1,4 +1,4 @@
-// An edit and a mishap at once: the next apply mends it, or refuses and says what to do.
+// An edit and a mishap come together: the next apply repairs the cluster, or refuses and says what to do.
 #include "tests/support/command_line.h"
 
 namespace tbx::test {
@@ -6,7 +6,7 @@ namespace {
 
 class Mishap : public CommandTest {
  protected:
-  /// `keys`: those below spec.
+  /// Writes the cluster file with these keys below `spec`.
   void name(const std::string& keys) {
     write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec:\n  " + keys + "\n");
   }
@@ -26,7 +26,7 @@ class Mishap : public CommandTest {
   }
 };
 
-TEST_F(Mishap, ADiskThatCannotBeMadeAnewDoesNotLetEtcdBeBootstrappedTwice) {
+TEST_F(Mishap, AFailedDiskRecreationDoesNotLetEtcdBootstrapTwice) {
   make("controlPlane: {count: 1}");
   world("delete-disk lab-cp-01");
   world("fail-next create-disk");
@@ -34,7 +34,7 @@ TEST_F(Mishap, ADiskThatCannotBeMadeAnewDoesNotLetEtcdBeBootstrappedTwice) {
   EXPECT_TRUE(contains(apply(3).err, "(etcd-lost)")) << "the mark of the VM was the last to tell";
 }
 
-TEST_F(Mishap, ADiskOfAFormerFolderIsNotDeleted) {
+TEST_F(Mishap, ADiskUnderAFormerHypervPathIsNotDeleted) {
   make("workers: {count: 2}");
   name("{workers: {count: 1}, hyperv: {path: 'D:\\vm'}}");
   EXPECT_TRUE(contains(apply(3).err, "change hyperv.path back"));
@@ -43,7 +43,7 @@ TEST_F(Mishap, ADiskOfAFormerFolderIsNotDeleted) {
   apply(0);
 }
 
-TEST_F(Mishap, AWorkerThatIsToBeMadeAnewGetsAFreshDiskThoughTheOldOneCouldNotBeDeletedAtOnce) {
+TEST_F(Mishap, AReplacedWorkerGetsAFreshDiskEvenIfTheFirstDeletionFails) {
   make("workers: {count: 1}");
   world("fail-next delete-disk");
   EXPECT_TRUE(contains(apply(0, " --replace lab-worker-01 --events e.jsonl").out, "lab"));
@@ -54,19 +54,19 @@ TEST_F(Mishap, AWorkerThatIsToBeMadeAnewGetsAFreshDiskThoughTheOldOneCouldNotBeD
   EXPECT_FALSE(contains(apply(0).out, "DATA LOSS")) << "volumes of pods are on it";
 }
 
-TEST_F(Mishap, OfTwoControlPlanesTheOneThatIsOffIsStarted) {
+TEST_F(Mishap, AnApplyStartsAStoppedControlPlaneOfTwo) {
   make("controlPlane: {count: 2}");
   world("power-off lab-cp-02");
   apply(0);
 }
 
-TEST_F(Mishap, AnUpgradeAndASecondControlPlaneEndWithOneRelease) {
+TEST_F(Mishap, OneApplyUpgradesAndAddsASecondControlPlane) {
   make("{talos: {version: v1.12.12}, kubernetes: {version: v1.34.12}}");
   name("{talos: {version: v1.13.12}, kubernetes: {version: v1.36.6}, controlPlane: {count: 2}}");
   apply(0);
 }
 
-TEST_F(Mishap, AControlPlaneWhoseMemberWasRemovedIsToBeMadeAnew) {
+TEST_F(Mishap, AControlPlaneWhoseEtcdMemberWasRemovedNeedsReplacing) {
   make("controlPlane: {count: 3}");
   world("delete-machine lab-cp-01");
   world("at 7.3 power-off lab-cp-02");
@@ -86,7 +86,7 @@ TEST_F(Mishap, DisksOfControlPlanesThatTheFileNoLongerNamesBringEtcdBack) {
   make("controlPlane: {count: 3}");
 }
 
-TEST_F(Mishap, ARenamedControlPlaneIsToldOfThoughTheFileNamesAnotherOne) {
+TEST_F(Mishap, ARenamedControlPlaneIsReportedEvenIfTheFileNamesAnother) {
   make("controlPlane: {nodes: [1]}");
   world("rename-machine lab-cp-01 old-server");
   name("controlPlane: {nodes: [2]}");
@@ -109,7 +109,7 @@ TEST_F(Mishap, ANodeThatMissedAnUpgradeOverTwoReleasesCatchesUp) {
   apply(0);
 }
 
-TEST_F(Mishap, AReleaseThatCannotMoveKeepsItsRoute) {
+TEST_F(Mishap, AReleaseThatCannotChangeItsNamespaceKeepsItsRoute) {
   const std::string rest = "}], routes: {g.lab.local: grafana}}";
   make("{workers: {count: 1}, addons: [cilium, metallb, traefik, {name: monitoring" + rest);
   name("{workers: {count: 1}, addons: [cilium, metallb, traefik, {name: monitoring, namespace: observability" + rest);

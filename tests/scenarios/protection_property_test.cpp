@@ -1,5 +1,5 @@
-// Random edits of a file with protected nodes, one apply after the other: none ever takes away a node, or its disk,
-// that was protected when it began.
+// Edits a file with protected nodes at random, and applies each edit. No apply may delete a node, or its disk, that was
+// protected when the apply began.
 #include <filesystem>
 #include <set>
 
@@ -28,7 +28,7 @@ std::string any_pool(const std::string& name) {
                      one_in(4) ? ", disk: 40Gi" : "", one_in(5) ? ", memory: 6Gi" : "");
 }
 
-/// Pools come, go and change their names, and so does, now and then, the cluster.
+/// Returns a random cluster file. Pools come, go and change their names, and sometimes the cluster's name changes too.
 std::string any_file() {
   const std::string name = one_in(8) ? "other" : "lab";
   std::string workers;
@@ -46,7 +46,7 @@ std::string any_file() {
       one_in(8) ? "  protect: true\n" : "");
 }
 
-/// VMs by their IDs, and disks by their paths. `protected_only`: by their marks.
+/// Returns the IDs of VMs and the paths of disks. `protected_only` keeps only those whose mark says protected.
 std::set<std::string> things_of_host(bool protected_only) {
   const json host = json::parse(run_tbx({"observe", "cluster.yaml", "--sim", "w.json"}).out).at("observed").at("host");
   std::set<std::string> things;
@@ -80,7 +80,7 @@ class ProtectedNodes : public CommandTest {
     }
   }
 
-  /// One edit and one apply, with a node made anew now and then.
+  /// Makes one edit and applies it, sometimes with --replace for a node.
   static void edit_and_apply() {
     const std::set<std::string> before = things_of_host(true);
     write("cluster.yaml", any_file());
@@ -98,7 +98,7 @@ class ProtectedNodes : public CommandTest {
   }
 };
 
-TEST_F(ProtectedNodes, StayWhateverTheFileSays) {
+TEST_F(ProtectedNodes, ProtectedNodesSurviveRandomEdits) {
   const auto property = [] {
     begin_anew();
     for (int edits = pick(1, 3); edits > 0; --edits) edit_and_apply();

@@ -1,5 +1,5 @@
-// Protected means protected: whatever somebody does to the file, a protected node stays as it is until one apply has
-// switched its protection off and another one takes it away.
+// Whatever somebody does to the file, a protected node stays as it is until one apply has switched its protection off
+// and another apply deletes it.
 #include <nlohmann/json.hpp>
 
 #include "tests/support/lab/living_cluster.h"
@@ -25,7 +25,7 @@ class Protection : public LivingCluster {
  protected:
   Protection() : LivingCluster(lab) {}
 
-  /// All that there is of a node: its VM, its disk, its Node, its member of etcd.
+  /// Returns the state of a node's VM, disk, Node and etcd member.
   static json state_of(const std::string& node) {
     const json seen = json::parse(expect(0, "observe cluster.yaml --sim w.json").out).at("observed");
     json state;
@@ -48,10 +48,10 @@ class Protection : public LivingCluster {
 struct Edit {
   std::string from;
   std::string to;
-  std::vector<std::string> protected_nodes;  ///< that the file takes away
+  std::vector<std::string> protected_nodes;  ///< the protected nodes that the edit removes from the file
 };
 
-TEST_F(Protection, KeepsANodeWhateverTheFileSays) {
+TEST_F(Protection, AProtectedNodeSurvivesRemovalFromTheFile) {
   const std::string data = "  - {name: data, count: 2, protect: true}\n";
   const std::vector<Edit> edits{
       {"count: 2, protect: true", "count: 1, protect: true", {"lab-data-02"}},
@@ -82,7 +82,7 @@ TEST_F(Protection, KeepsANodeWhateverTheFileSays) {
   }
 }
 
-TEST_F(Protection, GoesInTwoSteps) {
+TEST_F(Protection, RemovingAProtectedNodeTakesTwoApplies) {
   const json before = state_of("lab-data-02");
   edit("count: 2, protect: true", "count: 2, protect: false");
   EXPECT_TRUE(contains(expect(3, "remove cluster.yaml lab-data-02 --sim w.json --yes").err, "(protected)"))
@@ -98,7 +98,7 @@ TEST_F(Protection, GoesInTwoSteps) {
   EXPECT_EQ(state_of("lab-data-02"), json());
 }
 
-TEST_F(Protection, HoldsAgainstDestroyUntilAnApplyHasSwitchedItOff) {
+TEST_F(Protection, DestroyIsRefusedUntilAnApplySwitchesProtectionOff) {
   edit(", protect: true", "");
   edit("  protectNodes: [lab-cp-03, lab-web-02]\n", "");
   const std::string said = expect(3, "destroy cluster.yaml --sim w.json --yes").err;
@@ -108,8 +108,8 @@ TEST_F(Protection, HoldsAgainstDestroyUntilAnApplyHasSwitchedItOff) {
   expect(0, "destroy cluster.yaml --sim w.json --yes");
 }
 
-/// As a cluster is that an earlier tbx made: no mark says anything.
-TEST_F(Protection, ComesToMachinesThatAreThereByTheirMarksAlone) {
+/// The test starts like a cluster from an earlier tbx, in which no mark says protected.
+TEST_F(Protection, ExistingUnprotectedMachinesGetProtectionThroughTheirMarks) {
   edit(", protect: true", "");
   edit("  protectNodes: [lab-cp-03, lab-web-02]\n", "");
   applied();

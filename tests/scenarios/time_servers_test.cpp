@@ -1,5 +1,5 @@
-// Without internet no time server answers, and Talos starts neither etcd nor the kubelet before its clock is set,
-// unless its config limits that wait: a laptop on a train.
+// Without internet, as on a laptop in a train, no time server answers. Talos then starts neither etcd nor the kubelet,
+// unless its config limits the wait for the clock.
 #include <gtest/gtest.h>
 
 #include "tests/support/lab/sim_lab.h"
@@ -18,7 +18,7 @@ void restart_all(SimLab& lab) {
   lab.go_on(600);
 }
 
-TEST(WithoutTimeServers, AClusterIsMadeAndComesUpAgainByItself) {
+TEST(WithoutTimeServers, AClusterIsCreatedAndRebootsWithoutTimeServers) {
   SimLab lab(small_cluster(1, 1));
   lab.world("time-servers off");
   EXPECT_EQ(lab.converge().exit_code, ExitCode::done);
@@ -26,7 +26,7 @@ TEST(WithoutTimeServers, AClusterIsMadeAndComesUpAgainByItself) {
   EXPECT_EQ(kinds_of(lab.plan()), std::vector<std::string>{});
 }
 
-TEST(WithoutTimeServers, ANodeWhoseConfigIsOfAnOlderTbxGoesOnWithItsBootOnceItIsApplied) {
+TEST(WithoutTimeServers, AnApplyUnblocksNodesWhoseOldConfigWaitsForATimeServer) {
   SimLab lab(small_cluster(1, 1));
   lab.converge();
   for (const std::string& node : nodes) {

@@ -1,4 +1,5 @@
-// Two folders whose files name one cluster, on one host: whatever the second one asks for, the first cluster lives on.
+// The files in two folders name the same cluster on one host. The first folder's cluster survives every command from
+// the second.
 #include <filesystem>
 #include <map>
 
@@ -21,7 +22,7 @@ spec:
   addons: [cilium]
 )";
 
-/// Other sizes and fewer nodes: all that could be changed would be.
+/// This file has other sizes and fewer nodes, so applying it would change everything that can be changed.
 constexpr const char* second_file = R"(apiVersion: tbx/v1
 kind: Cluster
 metadata: {name: lab}
@@ -51,7 +52,7 @@ class TwoFolders : public CommandTest {
   }
 };
 
-/// {}: the folder. Each command with all that lets it go ahead.
+/// Returns the command line for this folder, with every flag that lets the command go ahead.
 std::string line_of(std::string_view command, const std::string& folder) {
   static const std::map<std::string_view, std::string> lines{
       {"init", "init lab"},
@@ -88,13 +89,13 @@ std::string line_of(std::string_view command, const std::string& folder) {
   return line;
 }
 
-TEST_F(TwoFolders, TheFirstClusterLivesOnWhateverTheSecondAsksFor) {
+TEST_F(TwoFolders, AClusterSurvivesEveryCommandFromAnotherFolder) {
   const json before = machines_and_disks();
   for (const bool is_second_first : {true, false}) {
     for (const CommandInfo& command : all_commands()) {
       const auto ask_second = [&] { run_tbx(words_of(line_of(command.name, "second"))); };
       if (is_second_first) ask_second();
-      // Whoever destroys or stops it in its own folder means it.
+      // In the cluster's own folder, destroy and stop would really take effect.
       if (command.name != "destroy" && command.name != "stop") run_tbx(words_of(line_of(command.name, "first")));
       if (!is_second_first) ask_second();
       write_files();
@@ -104,7 +105,7 @@ TEST_F(TwoFolders, TheFirstClusterLivesOnWhateverTheSecondAsksFor) {
   expect(0, "plan first/cluster.yaml --sim w.json --detailed-exitcode");
 }
 
-TEST_F(TwoFolders, EvenAMachineThatIsOffIsLeftAlone) {
+TEST_F(TwoFolders, AnotherFolderLeavesEvenStoppedMachinesAlone) {
   expect(0, "world w.json power-off lab-worker-01");
   expect(0, "world w.json power-off lab-cp-01");
   const json before = machines_and_disks();
@@ -114,7 +115,7 @@ TEST_F(TwoFolders, EvenAMachineThatIsOffIsLeftAlone) {
   }
 }
 
-TEST_F(TwoFolders, TheSecondHearsFirstWhoseClusterThatIs) {
+TEST_F(TwoFolders, AnotherFolderIsToldWhichFolderMadeTheCluster) {
   const std::string made =
       "his host already has a cluster named lab, made from the folder " + fs::absolute("first").string();
   const auto folded = [](const std::string& text) {
@@ -133,7 +134,7 @@ TEST_F(TwoFolders, TheSecondHearsFirstWhoseClusterThatIs) {
   }
 }
 
-TEST_F(TwoFolders, ToDeleteItWithoutItsSecretsItsIdHasToBeTyped) {
+TEST_F(TwoFolders, DestroyingAClusterWithoutItsSecretsRequiresTypingItsId) {
   const std::string id = machines_and_disks()[0][0].at("mark").at("cluster_id").get<std::string>().substr(0, 8);
   const std::string line = "destroy second/cluster.yaml --sim w.json";
   for (const std::string answer : {"lab\n", "yes\n", "\n"}) {
@@ -149,8 +150,8 @@ TEST_F(TwoFolders, ToDeleteItWithoutItsSecretsItsIdHasToBeTyped) {
   EXPECT_EQ(machines_and_disks()[0], json::array());
 }
 
-/// The folder is a hint: who has the secrets is at home wherever that is.
-TEST_F(TwoFolders, AFolderThatMovedIsTheSameCluster) {
+/// The recorded folder is only a hint: any folder with the secrets owns the cluster.
+TEST_F(TwoFolders, AMovedFolderStillOwnsItsCluster) {
   fs::rename("first", "moved");
   expect(0, "plan moved/cluster.yaml --sim w.json --detailed-exitcode");
   expect(0, "destroy moved/cluster.yaml --sim w.json --yes");

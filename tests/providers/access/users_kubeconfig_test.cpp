@@ -22,7 +22,7 @@ KubeconfigEntries entries_of(const std::string& name, const std::string& server 
 
 class UsersKubeconfig : public CommandTest {
  protected:
-  /// What Talos writes for a cluster.
+  /// Writes the cluster's own kubeconfig, as Talos would.
   static void write_own(const std::string& server) {
     fs::create_directories("_out/lab");
     write("_out/lab/kubeconfig", "clusters:\n- name: lab\n  cluster: {server: \"" + server +
@@ -35,7 +35,7 @@ class UsersKubeconfig : public CommandTest {
   }
 };
 
-TEST_F(UsersKubeconfig, IsTheFirstOfTheVariableThatIsNotTheClustersOwn) {
+TEST_F(UsersKubeconfig, PicksTheFirstKubeconfigFileThatIsNotTheClustersOwn) {
   write_own("https://10.0.0.2:6443");
   const fs::path here = fs::current_path();
   const EnvironmentVariable home("HOME", here.string());
@@ -54,7 +54,7 @@ TEST_F(UsersKubeconfig, IsTheFirstOfTheVariableThatIsNotTheClustersOwn) {
   }
 }
 
-TEST_F(UsersKubeconfig, KeepsItsModeAndItsSymbolicLink) {
+TEST_F(UsersKubeconfig, AMergeKeepsTheFilesModeAndSymbolicLink) {
   ASSERT_TRUE(merge("lab").value());
   EXPECT_FALSE(merge("lab").value()) << "it says so already";
 #ifndef _WIN32
@@ -71,7 +71,7 @@ TEST_F(UsersKubeconfig, KeepsItsModeAndItsSymbolicLink) {
   EXPECT_FALSE(exists("config.lock"));
 }
 
-TEST_F(UsersKubeconfig, IsChangedByOneProgramAtATime) {
+TEST_F(UsersKubeconfig, ParallelMergesLoseNoEntry) {
   std::vector<std::future<Result<bool>>> merges;
   for (int i = 0; i < 8; ++i) {
     merges.push_back(std::async(std::launch::async, [i] { return merge(fmt::format("lab-{}", i)); }));
@@ -83,7 +83,7 @@ TEST_F(UsersKubeconfig, IsChangedByOneProgramAtATime) {
   for (int i = 0; i < 8; ++i) EXPECT_TRUE(contains(read("config"), fmt::format("\n  name: lab-{}\n", i)));
 }
 
-TEST_F(UsersKubeconfig, IsNotChangedWhileKubectlHasLockedIt) {
+TEST_F(UsersKubeconfig, AMergeIsRefusedWhileKubectlHoldsTheLock) {
   write("config.lock", "");
   const Result<bool> refused = merge("lab");
   ASSERT_FALSE(refused);
@@ -95,7 +95,7 @@ TEST_F(UsersKubeconfig, IsNotChangedWhileKubectlHasLockedIt) {
   EXPECT_FALSE(exists("config"));
 }
 
-TEST_F(UsersKubeconfig, FollowsChangesOfTheClustersOwn) {
+TEST_F(UsersKubeconfig, MergedEntriesFollowChangesOfTheClustersKubeconfig) {
   write_own("https://10.0.0.2:6443");
   ASSERT_TRUE(merge("lab"));
   ASSERT_TRUE(remember_merged_into("_out/lab", "config"));

@@ -1,4 +1,4 @@
-// What the file leaves to an autoscaler survives an upgrade of its release.
+// A number that the cluster file leaves to an autoscaler survives an upgrade of its release.
 #include "providers/helm/tool/carried_numbers.h"
 #include "specs/quantity.h"
 #include "tests/support/fakes/helm_stage.h"
@@ -31,7 +31,7 @@ class CarryOverTest : public test::HelmStage {
                 ->find("replicas");
   }
 
-  /// For another reason.
+  /// Upgrades the release because of an unrelated change of its values.
   void upgrade() {
     spec.addons[0].values = json{{"greeting", ++greeting_}}.dump();
     EXPECT_TRUE(apply(UpgradeRelease{"web"}));
@@ -42,7 +42,7 @@ class CarryOverTest : public test::HelmStage {
   int greeting_ = 0;
 };
 
-TEST_F(CarryOverTest, AnUpgradeSetsBackWhatNobodyAccepts) {
+TEST_F(CarryOverTest, AnUpgradeRevertsANumberThatIsNotAccepted) {
   spec.accepted.clear();
   installed();
   replicas() = 3;
@@ -50,7 +50,7 @@ TEST_F(CarryOverTest, AnUpgradeSetsBackWhatNobodyAccepts) {
   EXPECT_EQ(replicas(), 1);
 }
 
-TEST_F(CarryOverTest, AnAcceptedNumberStaysAndIsStillSeenToDiffer) {
+TEST_F(CarryOverTest, AnAcceptedNumberSurvivesUpgradesAndStillShowsAsDrift) {
   installed();
   replicas() = 3;
   upgrade();
@@ -64,7 +64,7 @@ TEST_F(CarryOverTest, AnAcceptedNumberStaysAndIsStillSeenToDiffer) {
   EXPECT_EQ(drift(), std::vector<LiveDrift>{});
 }
 
-TEST_F(CarryOverTest, Helm3IsToldInItsOwnWay) {
+TEST_F(CarryOverTest, AnAcceptedNumberSurvivesAnUpgradeByHelm3) {
   tools.version = "v3.21.4";
   installed();
   replicas() = 3;
@@ -72,8 +72,8 @@ TEST_F(CarryOverTest, Helm3IsToldInItsOwnWay) {
   EXPECT_EQ(replicas(), 3);
 }
 
-/// Any field may have one; here it is in that of the replicas.
-TEST_F(CarryOverTest, SoDoesAQuantity) {
+/// Any field may hold a quantity; this test uses the field of the replicas.
+TEST_F(CarryOverTest, AnAcceptedQuantitySurvivesAnUpgrade) {
   accept("250m", "2");
   installed();
   for (const std::string live : {"750m", "1.5"}) {
@@ -86,7 +86,7 @@ TEST_F(CarryOverTest, SoDoesAQuantity) {
   EXPECT_EQ(replicas(), 1) << "out of its range";
 }
 
-TEST_F(CarryOverTest, ALockedReleaseIsUnlockedWithoutARollbackWhichWouldSetItBack) {
+TEST_F(CarryOverTest, UnlockingAReleaseKeepsAnAcceptedNumber) {
   for (const bool is_accepted : {true, false}) {
     if (!is_accepted) spec.accepted.clear();
     installed();
@@ -101,7 +101,7 @@ TEST_F(CarryOverTest, ALockedReleaseIsUnlockedWithoutARollbackWhichWouldSetItBac
   }
 }
 
-TEST_F(CarryOverTest, OutOfItsRangeItIsSetBack) {
+TEST_F(CarryOverTest, AnUpgradeRevertsANumberOutsideItsAcceptedRange) {
   installed();
   replicas() = 6;
   upgrade();
@@ -115,7 +115,7 @@ TEST_F(CarryOverTest, NothingIsUpgradedForAnAcceptedNumberAlone) {
   EXPECT_EQ(tools.changes(), std::vector<std::string>{});
 }
 
-TEST(CarriedNumbers, ChangeTheirObjectAndLeaveTheRestOfTheManifestAsItIs) {
+TEST(CarriedNumbers, CarryingANumberChangesOnlyItsObjectInTheManifest) {
   const std::string manifest = R"(# Source: web/templates/all.yaml
 kind: ConfigMap
 metadata: {name: web}

@@ -1,4 +1,4 @@
-// The container images that a chart brings.
+// Finding the container images in a chart's manifest.
 #include "providers/helm/tool/chart_images.h"
 
 #include <gtest/gtest.h>
@@ -12,7 +12,7 @@ using Images = std::vector<ChartImage>;
 
 Images images_of_manifest(std::string_view manifest) { return images_in(parse_manifest(manifest).value()); }
 
-TEST(ChartImages, AreThoseOfContainersAndADaemonSetRunsOnEachNode) {
+TEST(ChartImages, FindsContainerImagesAndMarksThoseOfDaemonSets) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec: {template: {spec: {initContainers: [{image: quay.io/a/init:v1}], containers: [{image: "docker.io/a/main:v2"}]}}}
@@ -23,7 +23,7 @@ spec: {template: {spec: {containers: [{image: quay.io/a/init:v1}, {image: agent@
             (Images{{"docker.io/a/main:v2", false}, {"quay.io/a/init:v1", true}, {"agent@sha256:12", true}}));
 }
 
-TEST(ChartImages, AreThoseOfWhichAnOperatorMakesPods) {
+TEST(ChartImages, FindsImagesOfPodsThatAnOperatorMakes) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Prometheus
 spec: {image: quay.io/prometheus/prometheus:v3, externalUrl: "http://a.b/c:9090"}
@@ -35,8 +35,8 @@ spec:
             (Images{{"quay.io/prometheus/prometheus:v3"}, {"quay.io/p/reloader:v0.85.0"}}));
 }
 
-// As local-path's chart renders it. The provisioner makes its volumes with a pod of the ConfigMap's template.
-TEST(ChartImages, AreThoseOfPodsThatAProgramMakesByItself) {
+// The manifest is modelled on local-path's chart, whose provisioner makes volumes with a pod from the ConfigMap.
+TEST(ChartImages, FindsImagesOfPodsThatAProgramMakesItself) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec: {template: {spec: {containers: [{command: [start, --helper-image, "busybox:1", --configmap-name, "a:b"]}]}}}
@@ -54,7 +54,7 @@ data:
             (Images{{"busybox:1"}, {"docker.io/library/busybox:latest"}}));
 }
 
-TEST(ChartImages, AreThoseOfSettingsWhoseNameSaysSo) {
+TEST(ChartImages, FindsImagesInSettingsWhoseNameEndsInImage) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec:
@@ -68,7 +68,7 @@ data: {CSI_IMAGE: "quay.io/ceph/csi:v3", dashboard.json: '{"image": "https://a.b
             (Images{{"longhornio/engine:v1"}, {"a/agent:v1"}, {"quay.io/ceph/csi:v3"}}));
 }
 
-TEST(ChartImages, HaveThanosOnlyWhereSomethingRunsIt) {
+TEST(ChartImages, ListsTheThanosImageOnlyIfSomethingRunsThanos) {
   const std::string prometheus_operator = R"(
 kind: Deployment
 spec: {args: ["--thanos-default-base-image=quay.io/thanos/thanos:v0.42.4"]}

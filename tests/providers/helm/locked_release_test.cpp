@@ -1,4 +1,4 @@
-// A release that a helm holds, or held when it died.
+// Releases that a running helm has locked, or that a dead helm left locked.
 #include <algorithm>
 #include <chrono>
 #include <thread>
@@ -15,7 +15,7 @@ namespace {
 using LockedRelease = test::HelmStage;
 using Lines = std::vector<std::string>;
 
-TEST_F(LockedRelease, IsUnlockedWhenThatWasLongAgo) {
+TEST_F(LockedRelease, AReleaseWithAnOldLockIsUnlocked) {
   installed().status = "pending-upgrade";
   ASSERT_TRUE(apply(UnlockRelease{"web", "pending-upgrade"}));
   EXPECT_EQ(tools.changes(), Lines{"helm rollback web 1 --namespace=web --history-max=5 --timeout=150s "
@@ -27,7 +27,7 @@ TEST_F(LockedRelease, IsUnlockedWhenThatWasLongAgo) {
   EXPECT_EQ(tools.releases.at("web").status, "failed") << "an install takes over what lives, with its volumes";
 }
 
-/// As Helm writes it.
+/// Returns a past time in Helm's format.
 std::string seconds_ago(int seconds) {
   const auto now =
       std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now()) - std::chrono::seconds(seconds);
@@ -58,7 +58,7 @@ TEST_F(LockedRelease, UnlockingWaitsUntilNoHelmCanHoldTheLockAnyMore) {
   EXPECT_EQ(tools.releases.at("web").status, "deployed");
 }
 
-TEST_F(LockedRelease, TheLockOfADeadHelmIsBrokenAtOnceWhereATbxThatDiedBeforeItLeftANote) {
+TEST_F(LockedRelease, ALockIsBrokenAtOnceIfTheTbxThatRanHelmIsDead) {
   constexpr std::int64_t nobody = 1'000'000'000;
   for (const std::int64_t process : {process_number(), nobody}) {
     installed().status = "pending-upgrade";
@@ -72,7 +72,7 @@ TEST_F(LockedRelease, TheLockOfADeadHelmIsBrokenAtOnceWhereATbxThatDiedBeforeItL
   EXPECT_EQ(std::distance(std::filesystem::directory_iterator(credentials()), {}), 2) << "secrets and kubeconfig";
 }
 
-TEST_F(LockedRelease, TheLockOfAHelmOfOursIsBrokenAtOnceWhereThatFailedAndNobodyLockedTheReleaseSince) {
+TEST_F(LockedRelease, TheLockOfOurFailedHelmIsBrokenAtOnceUnlessTheReleaseWasLockedAgain) {
   for (const auto& [was_cut_off, locked_ago, is_broken] :
        {std::tuple(true, 0, false), {false, 0, true}, {false, -9, false}}) {
     installed();
@@ -96,7 +96,7 @@ TEST_F(LockedRelease, UnlockingSomebodyElsesReleaseIsRefusedWithoutAWait) {
   EXPECT_EQ(waits, Lines{});
 }
 
-TEST_F(LockedRelease, UnlockingIsDoneWhenTheHelmThatHeldTheLockComesToItsEnd) {
+TEST_F(LockedRelease, UnlockingChangesNothingIfTheOtherHelmFinishes) {
   installed().status = "pending-upgrade";
   tools.releases.at("web").last_deployed = seconds_ago(0);
   std::jthread other([&] {
@@ -107,7 +107,7 @@ TEST_F(LockedRelease, UnlockingIsDoneWhenTheHelmThatHeldTheLockComesToItsEnd) {
   EXPECT_TRUE(tools.changes().empty());
 }
 
-TEST_F(LockedRelease, IsDeployedWhereHelmCouldNotWriteDownThatItIsDone) {
+TEST_F(LockedRelease, AReleaseIsMarkedDeployedIfHelmCouldNotRecordItsSuccess) {
   tools.loses_last_word = true;
   ASSERT_TRUE(apply(InstallRelease{"web"}));
   EXPECT_EQ(tools.releases.at("web").status, "deployed");

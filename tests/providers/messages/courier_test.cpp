@@ -1,4 +1,4 @@
-// Everybody gets each message once, whoever else can't be reached meanwhile.
+// Each receiver gets each message once, even while other receivers can't be reached.
 #include "providers/messages/courier.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +15,8 @@ class CourierTest : public testing::Test {
     for (const char* host : {"a", "b", "c"}) all.push_back(make_receiver(std::string("https://") + host, {}).value());
     ASSERT_TRUE(write_receivers(folder_, all));
   }
-  /// By a courier of its own, as after a restart. "a b!": a took it, b did not; then how it ended.
+  /// Sends with a new courier, as after a restart. Returns a log such as "a b! again": a took the message, b did not,
+  /// and the message has to be sent again.
   std::string bring(const std::string& id) {
     std::string log;
     Courier courier(folder_, [&](const Message&, const std::vector<Receiver>& receivers, const std::stop_token&) {
@@ -38,7 +39,7 @@ class CourierTest : public testing::Test {
   std::map<std::string, ErrorKind> faults_;
 };
 
-TEST_F(CourierTest, BringsAMessageAgainOnlyToThoseWhoLackIt) {
+TEST_F(CourierTest, ResendsAMessageOnlyToReceiversThatLackIt) {
   EXPECT_EQ(bring("1"), "a b c done");
   faults_ = {{"a", ErrorKind::rejected}, {"b", ErrorKind::cancelled}};
   EXPECT_EQ(bring("2"), "a! b! c refused by a, again");

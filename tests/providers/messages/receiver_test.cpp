@@ -1,4 +1,4 @@
-// Which kind of receiver an address belongs to, and how receivers are kept.
+// Which kind of receiver an address belongs to, and how receivers are stored.
 #include "providers/messages/receiver.h"
 
 #include <gtest/gtest.h>
@@ -11,11 +11,11 @@
 namespace tbx {
 namespace {
 
-TEST(Receiver, IsKnownByItsAddress) {
+TEST(Receiver, TheAddressDecidesTheKindOfReceiver) {
   const struct {
     const char* address;
     std::optional<ReceiverKind> named;
-    const char* host;  ///< or why it is refused
+    const char* host;  ///< the expected host, or the error if the address is refused
     ReceiverKind kind;
   } rows[] = {
       {"https://hooks.slack.com/services/T/B/x", {}, "hooks.slack.com", ReceiverKind::slack},
@@ -52,7 +52,7 @@ TEST(Receiver, IsKnownByItsAddress) {
   }
 }
 
-TEST(Receivers, AreKeptForTheOwnerAlone) {
+TEST(Receivers, ReceiversAreStoredInAPrivateFile) {
   const test::TemporaryFolder place;
   const std::filesystem::path folder = place / "lab";
   EXPECT_EQ(read_receivers(folder).value(), std::vector<Receiver>{});

@@ -1,4 +1,4 @@
-// Each message as each kind of receiver gets it.
+// How a message is formatted for each kind of receiver.
 #include "providers/messages/render_message.h"
 
 #include <gtest/gtest.h>
@@ -76,7 +76,7 @@ TEST(RenderMessage, GivesEachReceiverItsFormat) {
             "<text>tbx apply cluster.yaml</text></binding></visual></toast>");
 }
 
-TEST(RenderMessage, LeavesOutWhatAShortMessageLacks) {
+TEST(RenderMessage, AMessageWithOnlyATitleGetsNoEmptySections) {
   const Message trial{.id = "t", .title = "lab: a trial"};
   EXPECT_EQ(body_of(ReceiverKind::slack, trial)["blocks"].size(), 1U);
   EXPECT_EQ(body_of(ReceiverKind::ntfy, trial)["message"], "");
@@ -84,7 +84,7 @@ TEST(RenderMessage, LeavesOutWhatAShortMessageLacks) {
             "<toast><visual><binding template=\"ToastGeneric\"><text>lab: a trial</text></binding></visual></toast>");
 }
 
-TEST(RenderMessage, StaysBelowTheLimitOfEachReceiverAndNamesEveryThing) {
+TEST(RenderMessage, ALongMessageFitsEachReceiversLimitsAndNamesEveryThing) {
   Message longest = drift();
   longest.things.clear();
   for (int i = 0; i < 10; ++i) {
@@ -110,7 +110,7 @@ TEST(RenderMessage, StaysBelowTheLimitOfEachReceiverAndNamesEveryThing) {
   }
 }
 
-TEST(RenderMessage, SendsEachWhereItsServerTakesIt) {
+TEST(RenderMessage, AdaptsTheUrlForNtfyAndDiscord) {
   const auto url = [](ReceiverKind kind, const std::string& address) {
     return render_message(drift(), receiver(kind, address), 0).url;
   };
@@ -122,8 +122,8 @@ TEST(RenderMessage, SendsEachWhereItsServerTakesIt) {
             "https://discord.com/api/webhooks/1/x?thread_id=2&wait=true");
 }
 
-/// Computed with Python's hmac.
-TEST(RenderMessage, SignsAsStandardWebhooksDo) {
+/// The expected signature was computed with Python's hmac.
+TEST(RenderMessage, AWebhookMessageIsSignedByTheStandardWebhooksRules) {
   EXPECT_EQ(webhook_signature("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_1", 1614265330, "{\"test\": 1}"),
             "v1,pAJ+2CQ3+N6E7H+Tf1Lee1V3d/TMhYQ2KqhOSemiwqA=");
   EXPECT_EQ(render_message(drift(), receiver(ReceiverKind::webhook), 5).headers,

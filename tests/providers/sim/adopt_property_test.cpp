@@ -1,5 +1,5 @@
-// Taking clusters over and giving them back, with faults, kills and changes of mind in between: the cluster itself
-// notices nothing, and nobody else's VM either.
+// Adopts clusters and gives them back, with faults, kills and changes of mind in between. Neither the cluster nor
+// anybody else's VM is affected.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
@@ -22,7 +22,7 @@ sim::Faults any_faults() {
   return {.fails_before = rate(), .fails_after = rate(), .observe_fails = rate(), .tbx_dies = rate()};
 }
 
-/// A worker more and one less, and perhaps another image of Talos.
+/// May add a worker or swap one for another, and may choose another Talos image.
 void change_wishes(ClusterSpec& spec) {
   if (one_in(2)) spec.schematic = std::string(64, 'a');
   if (spec.nodes.back().role != Role::worker) return;
@@ -32,7 +32,7 @@ void change_wishes(ClusterSpec& spec) {
   spec.nodes.push_back(std::move(added));
 }
 
-/// A cluster by scripts, and what tbx adopt makes of it.
+/// A script-made cluster, with the file and the first plan that tbx adopt makes for it.
 struct Adopted {
   explicit Adopted(const std::string& words)
       : lab(ClusterSpec(), {.seed = static_cast<std::uint64_t>(pick(1, 1'000'000))}) {
@@ -47,7 +47,7 @@ struct Adopted {
     RC_ASSERT(sim::save_script_cluster(lab.state(), cluster, lab.folder / "_out").has_value());
   }
 
-  /// As any process may end: done, with a failure, or killed.
+  /// Runs once with these faults. The run may succeed, fail or be killed.
   ExitCode run(const Planner& planner, const sim::Faults& faults) {
     auto all = lab.providers();
     const std::vector<Provider*> host_alone{all.front()};
@@ -64,13 +64,13 @@ struct Adopted {
                        .planner = planner})
                  .exit_code;
     } catch (const sim::TbxKilled&) {
-      // Whoever comes next goes on.
+      // The next run continues the work.
     }
     lab.simulation.stop_faults();
     return exit;
   }
 
-  /// With faults and kills, then without.
+  /// Changes the adopted cluster: first with faults and kills, then without.
   void live_on() {
     lab.spec.is_protected = false;
     for (NodeSpec& node : lab.spec.nodes) node.is_protected = false;
@@ -81,7 +81,7 @@ struct Adopted {
     try {
       lab.converge();
     } catch (const sim::TbxKilled&) {
-      // Whoever comes next goes on.
+      // The next run continues the work.
     }
     lab.simulation.stop_faults();
     for (int tries = 0; tries < 3 && !lab.plan().converged(); ++tries) lab.converge();
@@ -100,7 +100,7 @@ struct Adopted {
   Plan promised;
 };
 
-/// As people call VMs, and as scripts reach the dashboards.
+/// Returns random arguments for script-made: VM names as people choose them, and a way to reach the dashboards.
 std::string any_way() {
   const std::vector<std::string> control_planes{"1", "3", "master", "talos-cp-1,K8S.Two,talos-cp-3"};
   const std::vector<std::string> workers{"0", "1", "2", "k8s-worker-a,k8s-worker-b", "node7,lab-worker-01"};
@@ -111,7 +111,7 @@ std::string any_way() {
   return fmt::format("control-planes={} workers={}{}", any(control_planes), any(workers), any(others));
 }
 
-TBX_PROPERTY(Adoptions, GoOnFromWhereverTheyWereCutOffAndKeepTheirPromise, 100, ()) {
+TBX_PROPERTY(Adoptions, InterruptedAdoptionsResumeAndLeadToThePromisedPlan, 100, ()) {
   Adopted adopted(any_way());
   for (int tries = pick(0, 4); tries > 0; --tries) {
     adopted.run(one_in(3) ? Planner(make_release_plan) : adopted.taking_over(), any_faults());
@@ -129,7 +129,7 @@ TBX_PROPERTY(Adoptions, GoOnFromWhereverTheyWereCutOffAndKeepTheirPromise, 100, 
   RC_ASSERT((violations.empty() ? "" : violations.front().rule + ": " + violations.front().what) == "");
 }
 
-TEST(Adoptions, KeepTheirPromiseAlsoInTheFirstMomentOfAWorld) {
+TEST(Adoptions, AnAdoptionInAWorldsFirstSecondLeadsToThePromisedPlan) {
   SimLab lab{ClusterSpec()};
   lab.world("script-made lab workers=0");
   const HostState host = lab.look().host;
@@ -138,7 +138,7 @@ TEST(Adoptions, KeepTheirPromiseAlsoInTheFirstMomentOfAWorld) {
   lab.spec = *load_cluster_spec(adoption.file, {"cluster.yaml"}).spec;
   ASSERT_TRUE(sim::save_script_cluster(lab.state(), cluster, lab.folder / "_out"));
   const AdoptMachine op = adoptions_of(cluster, lab.spec).at(0);
-  constexpr double killed_at = 0.5;  // and the VM's notes were written all the same
+  constexpr double killed_at = 0.5;  // tbx is killed, but the VM's notes are still written
   ASSERT_TRUE(lab.simulation.go_on_and_complete(killed_at, op, {lab.spec, lab.simulation.credentials()}));
   EXPECT_EQ(kinds_of(lab.plan()), kinds_of(*adoption.first_plan)) << "its API has answered for long";
 }

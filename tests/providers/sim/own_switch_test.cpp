@@ -1,4 +1,4 @@
-// A cluster with a switch of its own: what leads to it is written once, whatever becomes of the Default Switch.
+// A cluster with its own switch keeps its addresses, whatever happens to the Default Switch.
 #include <gtest/gtest.h>
 
 #include "providers/sim/check/rehearsal_pool.h"
@@ -17,7 +17,7 @@ ClusterSpec lab_with(int workers, bool has_own_switch = true) {
       "}\n" + "addons: [cilium, metallb, traefik, monitoring]\n" + "routes: {grafana.lab.local: grafana}"));
 }
 
-/// By what people and programs on the host find the cluster.
+/// The addresses at which people and programs on the host reach the cluster.
 struct Ways {
   std::string kubeconfig;
   std::vector<std::string> talosconfig;
@@ -32,7 +32,7 @@ Ways ways_to(SimLab& lab) {
           found.access.hosts.empty() ? "" : found.access.hosts.front().address};
 }
 
-TEST(OwnSwitch, KeepsTheWaysToTheClusterThroughItsWholeLife) {
+TEST(OwnSwitch, AClusterOnItsOwnSwitchKeepsItsAddressesForLife) {
   SimLab lab(lab_with(1));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   const Ways ways{"https://10.77.5.2:6443", {"10.77.5.11"}, "10.77.5.235-10.77.5.254", "10.77.5.235"};
@@ -40,8 +40,8 @@ TEST(OwnSwitch, KeepsTheWaysToTheClusterThroughItsWholeLife) {
 
   const struct {
     const char* what;
-    const char* verb;  ///< of `tbx world`
-    int workers;       ///< that the file names from now on
+    const char* verb;  ///< the verb of `tbx world`
+    int workers;       ///< how many workers the file names from now on
     bool is_any_step_needed;
   } events[] = {
       {"the host restarts", "readdress", 1, false},
@@ -69,7 +69,7 @@ TEST(OwnSwitch, KeepsTheWaysToTheClusterThroughItsWholeLife) {
   EXPECT_TRUE(lab.state().host.own_switches.empty());
 }
 
-TEST(OwnSwitch, WithoutAnAdministratorLacksOnlyTheHostsAddressAndSaysByWhichCommandItComes) {
+TEST(OwnSwitch, WithoutAnAdministratorOnlyTheHostAddressIsRefusedAndItsCommandIsShown) {
   SimLab lab(lab_with(1));
   lab.world("administrator off");
   EXPECT_EQ(lab.converge().exit_code, ExitCode::refused);
@@ -90,7 +90,7 @@ TEST(OwnSwitch, WithoutAnAdministratorLacksOnlyTheHostsAddressAndSaysByWhichComm
   EXPECT_TRUE(lab.plan().refused.empty());
 }
 
-TEST(OwnSwitch, ComesAboutWhateverFails) {
+TEST(OwnSwitch, AClusterWithItsOwnSwitchConvergesDespiteFaults) {
   const sim::RehearsalInput input{
       .spec = lab_with(1),
       .start = {},

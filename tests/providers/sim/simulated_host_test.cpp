@@ -1,4 +1,4 @@
-// Where only Hyper-V is simulated: the world has the machines, and knows nothing of the real Talos in them.
+// Tests the mode that simulates only Hyper-V: the world has the VMs, and knows nothing of the real Talos in them.
 #include <gtest/gtest.h>
 
 #include "tests/support/fakes/noted_waits.h"
@@ -8,7 +8,7 @@
 namespace tbx::sim {
 namespace {
 
-TEST(ASimulatedHost, WaitsForTheRealTalosInItsMachine) {
+TEST(ASimulatedHost, ASimulatedVmWaitsUntilTheRealTalosAnswers) {
   int looks = 0;
   const WhereTalosAnswers at_the_tenth_look = [&](const std::vector<std::string>& addresses, const std::stop_token&) {
     return ++looks < 10 ? std::set<std::string>() : std::set<std::string>(addresses.begin(), addresses.end());

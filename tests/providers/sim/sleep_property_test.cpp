@@ -1,4 +1,5 @@
-// Evenings and mornings with faults, kills and people who meddle: etcd keeps its data, and a start always ends well.
+// Stops and starts a cluster with faults, kills and people who meddle: etcd keeps its data, and the last start
+// succeeds.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -46,7 +47,7 @@ std::string_view command_for(Purpose purpose) {
   return purpose == Purpose::sleep ? "stop" : purpose == Purpose::wake ? "start" : "apply";
 }
 
-/// As any process may end: done, with a failure, or killed. Whichever it is, every VM is still there.
+/// Runs once with random faults. Whether the run succeeds, fails or is killed, no VM may disappear.
 void try_for(SimLab& lab, Purpose purpose) {
   const std::set<std::string> before = machines_of(lab);
   lab.simulation.set_faults(any_faults());
@@ -58,7 +59,7 @@ void try_for(SimLab& lab, Purpose purpose) {
   }
   lab.simulation.stop_faults();
   const std::set<std::string> after = machines_of(lab);
-  RC_ASSERT(std::ranges::includes(after, before));  // a start makes one anew that somebody deleted
+  RC_ASSERT(std::ranges::includes(after, before));  // a start may recreate a VM that somebody deleted
 }
 
 void meddle(SimLab& lab) {
@@ -83,7 +84,7 @@ void expect_done(SimLab& lab, Purpose purpose) {
   RC_ASSERT(result.exit_code == ExitCode::done);
 }
 
-TBX_PROPERTY(Sleep, KeepsEtcdAndEndsWithAClusterThatWorks, 300, ()) {
+TBX_PROPERTY(Sleep, StopsAndStartsKeepEtcdAndEndWithAWorkingCluster, 300, ()) {
   SimLab lab(small_cluster(one_in(2) ? 3 : 1, pick(0, 2), "cilium"),
              {.seed = static_cast<std::uint64_t>(pick(1, 1'000'000))});
   expect_done(lab, Purpose::converge);
@@ -108,7 +109,7 @@ TBX_PROPERTY(Sleep, KeepsEtcdAndEndsWithAClusterThatWorks, 300, ()) {
   RC_ASSERT(lab.checkers.violations().empty());
 }
 
-TEST(Sleep, NeverBeginsWhileANodeJoinsEtcd) {
+TEST(Sleep, AStopIsRefusedWhileANodeJoinsEtcd) {
   SimLab lab(small_cluster(3, 0, "cilium"));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   ASSERT_TRUE(lab.simulation.file().commit([](sim::LiveWorld& live) {

@@ -1,4 +1,4 @@
-// A living cluster moves to a switch of its own while it runs, and back, as its owner writes it into the file.
+// A running cluster moves to its own switch and back, as its owner changes the file.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
@@ -29,14 +29,14 @@ std::set<std::string> members_of(const SimLab& lab) {
   return ids;
 }
 
-/// On what the kubeconfig, the talosconfig, MetalLB's pool and the hosts file depend.
+/// Returns the addresses in the kubeconfig, the talosconfig, MetalLB's pool and the hosts file.
 Steps ways_to(SimLab& lab) {
   const Observed found = lab.look();
   return {found.credentials.kubeconfig_server, found.credentials.talosconfig_endpoints.front(),
           found.kubernetes.address_pool, found.access.hosts.front().address};
 }
 
-TEST(SwitchMove, TakesALivingClusterToItsOwnSwitchAndBack) {
+TEST(SwitchMove, ARunningClusterMovesToItsOwnSwitchAndBack) {
   SimLab lab(lab_with(false));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   const std::set<std::string> members = members_of(lab);
@@ -71,18 +71,24 @@ TEST(SwitchMove, TakesALivingClusterToItsOwnSwitchAndBack) {
   EXPECT_TRUE(lab.checkers.violations().empty());
 }
 
-TEST(SwitchMove, KeepsTheClusterWhereItIsWhileAMoveWouldHarmIt) {
+TEST(SwitchMove, AMoveToTheOwnSwitchIsRefusedWhileItWouldHarmTheCluster) {
   const struct {
     const char* what;
     const char* network;
-    const char* verb;  ///< of `tbx world`
+    const char* verb;  ///< the verb of `tbx world`
     const char* rule;
-    const char* then;  ///< first step that can start; empty: none
+    const char* then = "";  ///< the first step that can start, if any
   } rows[] = {
-      {"Flannel does not follow", "", "clock", "no-change-yet", ""},
-      {"only an administrator gives the host its address", "cilium, ", "administrator off", "needs-administrator", ""},
-      {"a node has to start first", "cilium, ", "power-off lab-worker-01", "unfinished-change",
-       "start-machine/lab-worker-01"},
+      {.what = "Flannel does not follow", .network = "", .verb = "clock", .rule = "no-change-yet"},
+      {.what = "only an administrator gives the host its address",
+       .network = "cilium, ",
+       .verb = "administrator off",
+       .rule = "needs-administrator"},
+      {.what = "a node has to start first",
+       .network = "cilium, ",
+       .verb = "power-off lab-worker-01",
+       .rule = "unfinished-change",
+       .then = "start-machine/lab-worker-01"},
   };
   for (const auto& row : rows) {
     SCOPED_TRACE(row.what);
@@ -97,7 +103,7 @@ TEST(SwitchMove, KeepsTheClusterWhereItIsWhileAMoveWouldHarmIt) {
   }
 }
 
-TEST(SwitchMove, NeedsNoCiliumForASingleNode) {
+TEST(SwitchMove, ASingleNodeMovesToItsOwnSwitchWithoutCilium) {
   SimLab lab(lab_with(false, 1, 0, ""));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   lab.spec = lab_with(true, 1, 0, "");
@@ -105,7 +111,7 @@ TEST(SwitchMove, NeedsNoCiliumForASingleNode) {
   EXPECT_FALSE(lab.state().host.own_switches.empty());
 }
 
-TEST(SwitchMove, GoesOnWhereItWasCutOffBeforeAnythingElseIsDone) {
+TEST(SwitchMove, AnInterruptedSwitchMoveIsFinishedBeforeAnyOtherStep) {
   SimLab lab(lab_with(false, 3));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   lab.spec = lab_with(true, 3, 2);
@@ -135,7 +141,7 @@ sim::Faults any_faults() {
           .tbx_dies = rate() / 4};
 }
 
-/// As any process may end: done, with a failure, or killed.
+/// Applies once with random faults. The run may succeed, fail or be killed.
 void try_for(SimLab& lab) {
   lab.simulation.set_faults(any_faults());
   try {
@@ -146,7 +152,7 @@ void try_for(SimLab& lab) {
   lab.simulation.stop_faults();
 }
 
-TBX_PROPERTY(SwitchMove, KeepsEtcdAndEndsWhereTheFileSays, 150, ()) {
+TBX_PROPERTY(SwitchMove, SwitchMovesKeepEtcdAndEndWhereTheFileSays, 150, ()) {
   const int control_planes = one_in(2) ? 3 : 1;
   bool has_own_switch = one_in(2);
   SimLab lab(lab_with(has_own_switch, control_planes, 1), {.seed = static_cast<std::uint64_t>(pick(1, 1'000'000))});

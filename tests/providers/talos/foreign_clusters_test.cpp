@@ -1,4 +1,4 @@
-// Finding clusters that tbx did not make, with the talosconfig that somebody has of them.
+// Finding clusters that tbx did not make, with the user's talosconfig.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@ namespace {
 
 using test::StagedTalos;
 
-/// The staged cluster without anything that tells that tbx made it.
+/// The staged cluster, without any sign that tbx made it.
 struct ForeignTalos : StagedTalos {
   ForeignTalos() : StagedTalos(1, 1) {
     found.host.disks.clear();
@@ -32,7 +32,7 @@ struct ForeignTalos : StagedTalos {
   }
 };
 
-TEST(ForeignClusters, AreFoundByWhatTheirMachinesSay) {
+TEST(ForeignClusters, AForeignClusterIsFoundByAskingItsMachines) {
   ForeignTalos stage;
   const FoundClusters found = stage.find();
   EXPECT_EQ(found.closed, std::vector<ClosedMachine>{});
@@ -54,7 +54,7 @@ TEST(ForeignClusters, AreFoundByWhatTheirMachinesSay) {
   EXPECT_TRUE(cluster.etcd.members.front().healthy);
 }
 
-TEST(ForeignClusters, AreOnlyLookedAtAndTellNoSecret) {
+TEST(ForeignClusters, TheSearchChangesNothingAndRevealsNoSecret) {
   ForeignTalos stage;
   const FoundClusters found = stage.find();
   for (const ToolCall& call : stage.talos.calls) EXPECT_EQ(call.effect, ToolEffect::looks) << command_line(call);
@@ -68,7 +68,7 @@ TEST(ForeignClusters, AreOnlyLookedAtAndTellNoSecret) {
   EXPECT_TRUE(std::filesystem::is_empty(stage.folder / "work"));
 }
 
-TEST(ForeignClusters, LeaveOutWhatIsOursOrDoesNotOpen) {
+TEST(ForeignClusters, TheSearchLeavesOutMarkedVmsAndVmsThatRefuseTheTalosconfig) {
   ForeignTalos stage;
   stage.node("demo-worker-01").is_foreign = true;
   const FoundClusters found = stage.find();
@@ -81,7 +81,7 @@ TEST(ForeignClusters, LeaveOutWhatIsOursOrDoesNotOpen) {
   EXPECT_TRUE(stage.talos.calls.empty());
 }
 
-TEST(ForeignClusters, AreNotMixedUpWhenAnAddressHasMoved) {
+TEST(ForeignClusters, AVmIsLeftOutIfAnotherMachineAnswersAtItsAddress) {
   ForeignTalos stage;
   stage.found.host.machines.front().bios_guid = "another";
   const FoundClusters found = stage.find();
@@ -89,11 +89,11 @@ TEST(ForeignClusters, AreNotMixedUpWhenAnAddressHasMoved) {
   EXPECT_NE(found.closed.front().reason.find("a different machine answers"), std::string::npos);
 }
 
-TEST(ForeignClusters, AreSavedWithTheirSecretsAndAWayBack) {
+TEST(ForeignClusters, SavingAClusterWritesItsCredentialsAndABackup) {
   ForeignTalos stage;
   const FoundCluster cluster = stage.find().clusters.at(0);
   const std::filesystem::path saved = stage.folder / "saved";
-  for (int time = 1; time <= 2; ++time) {  // who was cut off does it again
+  for (int time = 1; time <= 2; ++time) {  // an interrupted adoption saves a second time
     const Status done = save_foreign_cluster(stage.talos, stage.out / "talosconfig", saved, cluster);
     ASSERT_TRUE(done) << done.error().message << done.error().detail;
   }
@@ -108,7 +108,7 @@ TEST(ForeignClusters, AreSavedWithTheirSecretsAndAWayBack) {
   EXPECT_FALSE(std::filesystem::exists(saved)) << "they go with the cluster";
 }
 
-TEST(ForeignClusters, AreNotSavedOverTheSecretsOfAnother) {
+TEST(ForeignClusters, SavingDoesNotOverwriteAnotherClustersSecrets) {
   ForeignTalos stage;
   FoundCluster cluster = stage.find().clusters.at(0);
   cluster.id = "another";
@@ -117,7 +117,7 @@ TEST(ForeignClusters, AreNotSavedOverTheSecretsOfAnother) {
   EXPECT_NE(done.error().message.find("has the secrets of another cluster"), std::string::npos);
 }
 
-TEST(ForeignClusters, AreNotTakenOverWithSecretsThatNoLongerOpenThem) {
+TEST(ForeignClusters, SavingFailsIfTheClusterRejectsItsOwnSecrets) {
   ForeignTalos stage;
   const FoundCluster cluster = stage.find().clusters.at(0);
   stage.talos.failures["get machinestatus"] = {1, "", "rpc error: code = Unavailable desc = x509: unknown authority"};

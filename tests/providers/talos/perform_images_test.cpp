@@ -8,7 +8,7 @@ namespace {
 
 using test::StagedTalos;
 
-TEST(PullImages, AsksForEachOfTheNodeAndAFailureStopsNothing) {
+TEST(PullImages, EveryImageOfANodeIsPulledEvenIfAPullFails) {
   StagedTalos stage;
   stage.look();
   stage.talos.calls.clear();

@@ -1,5 +1,5 @@
-// The simulated nodes of the quick tests, held to what a real Talos 1.13.0 answered. tests/lab does the same with the
-// lab's.
+// Compares the fake and simulated nodes with what a real Talos 1.13.0 answered. tests/lab does the same for the lab's
+// nodes.
 #include <gtest/gtest.h>
 
 #include <iterator>
@@ -44,7 +44,7 @@ std::string with(std::string text, const std::vector<std::pair<std::string, std:
   return text;
 }
 
-/// Without what no two nodes have in common.
+/// Masks the values that differ between any two nodes, such as times and IDs.
 std::string comparable(const CommandOutput& output) {
   return "exit " + std::to_string(output.exit_code) + "\n" +
          with(output.out + output.err, {{R"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)", "TIME"},
@@ -56,7 +56,7 @@ std::string comparable(const CommandOutput& output) {
                                         {" {2,}", " "}});
 }
 
-/// All differences that there are: where the fake answers as a real node does, a line of this list fails the test.
+/// A known difference between the fake and a real node. A listed difference that no longer exists fails the test.
 struct Difference {
   std::string recording;
   std::string real;
@@ -76,7 +76,7 @@ const std::vector<Difference> differences = {
     {"systeminformation", of_qemu, of_hyperv, "the real node ran under QEMU"},
 };
 
-/// What tbx never asks, so that the fake has no answer.
+/// tbx never runs these recorded commands, so the fake has no answer to them.
 const std::set<std::string> never_asked = {"maintenance-disks", "worker-itself-version"};
 
 std::string answer_of_real_node(const Recording& recording) {
@@ -89,7 +89,7 @@ std::string answer_of_real_node(const Recording& recording) {
   return answer;
 }
 
-TEST(ARealTalos, IsAskedAndAnswersAsTheFakeOne) {
+TEST(ARealTalos, TheFakeTalosAnswersLikeARealOne) {
   StagedTalos waits(1, 1);
   waits.blank_all();
   StagedTalos runs(1, 1);
@@ -117,7 +117,7 @@ TEST(ARealTalos, IsAskedAndAnswersAsTheFakeOne) {
   }
 }
 
-TEST(ARealTalos, IsSeenAsTheSimulatedOne) {
+TEST(ARealTalos, ASimulatedNodeIsObservedLikeARealOne) {
   SimLab lab(small_cluster(1, 1));
   lab.converge();
   const Observed simulated = lab.look();
@@ -134,7 +134,7 @@ TEST(ARealTalos, IsSeenAsTheSimulatedOne) {
   answers.statuses = parse_etcd_status(recorded(folder + "etcd-status.out")).value();
   EtcdState etcd = make_etcd_state(answers);
   ASSERT_EQ(simulated.etcd.members.size(), 1U);
-  // Each cluster draws or chooses these.
+  // These values differ from cluster to cluster.
   EtcdMember& member = etcd.members.at(0);
   member.id = simulated.etcd.members.at(0).id;
   member.node = "demo-cp-01";

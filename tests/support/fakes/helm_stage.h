@@ -1,4 +1,4 @@
-// What tests of Helm's provider begin with.
+// The fixture for tests of the Helm provider.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -35,7 +35,7 @@ class HelmStage : public testing::Test {
     return provider.apply(op, ApplyContext{spec, found, note_waits_in(waits)}, stop);
   }
 
-  /// Helm's own last call.
+  /// Returns the last call of helm, skipping calls of kubectl.
   const ToolCall& last_helm() const {
     return *std::find_if(tools.calls.rbegin(), tools.calls.rend(),
                          [](const auto& call) { return call.tool == "helm"; });

@@ -1,4 +1,4 @@
-// What a provider waits for, as the user would see it.
+// Records what a provider waits for, as the user would see it.
 #pragma once
 
 #include <functional>
@@ -7,7 +7,7 @@
 
 namespace tbx::test {
 
-/// For ApplyContext::waiting_for. It drops a repeated text, as the executor does.
+/// Returns a callback for ApplyContext::waiting_for, which drops a repeated text, as the executor does.
 inline std::function<void(const std::string&)> note_waits_in(std::vector<std::string>& waits) {
   return [&waits](const std::string& what) {
     if (waits.empty() || waits.back() != what) waits.push_back(what);

@@ -1,4 +1,4 @@
-// What a pattern finds in a text.
+// Finds all matches of a regular expression in a text.
 #pragma once
 
 #include <regex>
@@ -7,7 +7,7 @@
 
 namespace tbx::test {
 
-/// The first group of each match.
+/// Returns the first group of each match.
 inline std::vector<std::string> matches_in(const std::string& text, const std::string& pattern) {
   const std::regex wanted(pattern);
   std::vector<std::string> found;

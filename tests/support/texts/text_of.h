@@ -1,4 +1,4 @@
-// The content of a file, for tests.
+// Reads a whole file, for tests.
 #pragma once
 
 #include <filesystem>
@@ -8,7 +8,7 @@
 
 namespace tbx::test {
 
-/// Its bytes; empty where it is not there.
+/// Returns the file's bytes, or an empty text if the file is missing.
 inline std::string text_of(const std::filesystem::path& file) {
   std::ifstream stream(file, std::ios::binary);
   return {std::istreambuf_iterator<char>(stream), {}};

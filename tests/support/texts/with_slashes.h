@@ -1,11 +1,11 @@
-// Paths in what tbx says have the slashes of the system; tests expect those of Linux.
+// tbx prints paths with the system's separators, but tests expect those of Linux.
 #pragma once
 
 #include <string>
 
 namespace tbx::test {
 
-/// "home\_out\lab" -> "home/_out/lab"; in JSON each backslash stands there twice.
+/// "home\_out\lab" -> "home/_out/lab". A doubled backslash, as in JSON, also becomes one slash.
 inline std::string with_slashes(const std::string& text) {
   std::string result;
   for (std::size_t i = 0; i < text.size(); ++i) {

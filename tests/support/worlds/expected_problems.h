@@ -1,4 +1,4 @@
-// Keys of a spec, and the exact words in which a person is told what is wrong with them.
+// Pairs wrong keys of a spec with the exact messages that the user gets.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@
 namespace tbx::test {
 
 struct WrongKeys {
-  std::string keys;  ///< of `spec`, starting in line 5 and column 3
+  std::string keys;  ///< the YAML below `spec`, starting in line 5 and column 3
   std::vector<std::string> problems;
 };
 

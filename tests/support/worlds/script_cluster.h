@@ -10,7 +10,7 @@
 
 namespace tbx::test {
 
-/// It is called lab, with three control planes and two workers.
+/// The cluster is named lab, and has three control planes and two workers.
 struct ScriptCluster {
   ScriptCluster() : lab(ClusterSpec()) {
     lab.world("script-made lab control-planes=3 workers=2");
@@ -18,7 +18,7 @@ struct ScriptCluster {
     names = clusters().front().nodes;
   }
 
-  /// Verbs of `tbx world`, after which all VMs that run are up again.
+  /// Runs these verbs of `tbx world`, waits until all running VMs are up again, and observes.
   void happen(const std::vector<std::string>& verbs) {
     for (const std::string& verb : verbs) lab.world(verb);
     lab.world("wait 5m");
@@ -32,7 +32,7 @@ struct ScriptCluster {
 
   std::vector<FoundCluster>& clusters() { return found.clusters; }
 
-  /// With the names of VMs where it names nodes as Talos and Kubernetes do.
+  /// Replaces each node's host name in the text with "<name of its VM>".
   std::string told_by_vm(std::string text) const {
     for (const FoundNode& node : names) {
       for (std::size_t at = 0; (at = text.find(node.talos.hostname, at)) != std::string::npos;) {
@@ -45,7 +45,7 @@ struct ScriptCluster {
   SimLab lab;
   HostState host;
   FoundClusters found;
-  std::vector<FoundNode> names;  ///< as they were at first
+  std::vector<FoundNode> names;  ///< the nodes as they were found at first
 };
 
 }  // namespace tbx::test

@@ -1,4 +1,4 @@
-// What a killed process left is found, and nothing that somebody may still write.
+// Finds the drafts that killed processes left, but none that a process may still write.
 #include "providers/support/files/draft.h"
 
 #include "tests/support/command_line.h"
@@ -15,14 +15,14 @@ class LeftDrafts : public CommandTest {
     return names;
   }
 
-  /// That of this machine, behind the number of a process.
+  /// Returns this system's ID, which follows the process number in a draft's name.
   static std::string place_of_count() {
     const std::string own = draft_beside("a").string();
     return own.substr(own.rfind('.'));
   }
 };
 
-TEST_F(LeftDrafts, AreThoseOfDeadProcessesThatWereCountedHere) {
+TEST_F(LeftDrafts, OnlyDraftsOfDeadProcessesOnThisSystemCountAsLeft) {
   write("disk.new-999999999" + place_of_count(), "");
   write("tool.new-999999999", "of an earlier release");
   write("tool.new-999999999.wsl2", "of another distribution, where it may live");

@@ -1,4 +1,4 @@
-// Archives as tar reads them.
+// Checks that the real tar reads the archives that tbx writes.
 #include "providers/support/files/write_archive.h"
 
 #include "providers/support/tools/local_tools.h"
@@ -16,7 +16,7 @@ class WriteArchive : public CommandTest {
   }
 };
 
-TEST_F(WriteArchive, IsUnpackedByTarToTheSameTexts) {
+TEST_F(WriteArchive, TarUnpacksTheArchiveToTheSameTexts) {
   const std::string large(70'000, 'x');
   ASSERT_TRUE(write_archive("r.tar.gz", {{"a.txt", "one\n"}, {"empty", ""}, {"b/large", large}}, 1'750'000'000));
   EXPECT_EQ(tar({"-tzf", "r.tar.gz"}), "a.txt\nempty\nb/large\n");
@@ -25,11 +25,11 @@ TEST_F(WriteArchive, IsUnpackedByTarToTheSameTexts) {
   EXPECT_TRUE(contains(tar({"-tvzf", "r.tar.gz", "--utc"}), "2025-06-15"));
 }
 
-TEST_F(WriteArchive, GivesTheSameBytesEachTime) {
+TEST_F(WriteArchive, TheSameInputPacksToTheSameBytes) {
   EXPECT_EQ(pack_archive({{"a", "text"}}, 7), pack_archive({{"a", "text"}}, 7));
 }
 
-TEST_F(WriteArchive, SaysWhenThereIsNoPlaceForIt) {
+TEST_F(WriteArchive, WritingAnArchiveToAnInvalidPathFails) {
   write("file", "");
   EXPECT_FALSE(write_archive("file/r.tar.gz", {}, 0));
 }

@@ -1,4 +1,4 @@
-// The server of this computer's own pages, asked over a real socket.
+// Tests the local web server over a real socket.
 #include "providers/support/http/text_server.h"
 
 #include <gtest/gtest.h>
@@ -24,7 +24,7 @@ class Pages : public testing::Test {
     socket.connect({asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(server_->port())});
     return socket;
   }
-  /// All that comes back.
+  /// Sends the request, and returns the whole answer.
   std::string answer_to(const std::string& request) {
     tcp::socket socket = connected();
     asio::write(socket, asio::buffer(request));
@@ -33,7 +33,7 @@ class Pages : public testing::Test {
     asio::read(socket, asio::dynamic_buffer(answer), end);
     return answer;
   }
-  /// "200 tbx_things 5"
+  /// Returns the status and the first line of the body: "200 tbx_things 5".
   std::string outcome(const std::string& line, const std::string& host = "localhost:9108") {
     const std::string answer = answer_to(fmt::format("{} HTTP/1.1\r\nHost: {}\r\n\r\n", line, host));
     const std::string body = answer.substr(answer.find("\r\n\r\n") + 4);
@@ -44,7 +44,7 @@ class Pages : public testing::Test {
   std::unique_ptr<TextServer> server_ = TextServer::listen(0).value();
 };
 
-TEST_F(Pages, AreShownToThisComputerAlone) {
+TEST_F(Pages, PagesAreServedOnlyForGetOrHeadOnLocalhost) {
   EXPECT_EQ(answer_to("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n"),
             "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\nCache-Control: no-store\r\n"
             "X-Content-Type-Options: nosniff\r\nCross-Origin-Resource-Policy: same-origin\r\nConnection: close\r\n"
@@ -65,13 +65,13 @@ TEST_F(Pages, AreShownToThisComputerAlone) {
   EXPECT_EQ(outcome("GET /metrics"), "200 tbx_things 6");
 }
 
-TEST_F(Pages, StayThereWhateverSomebodySends) {
+TEST_F(Pages, TheServerSurvivesMalformedRequests) {
   EXPECT_EQ(answer_to("\x16\x03\x01 no request\r\n\r\n"), "");
   EXPECT_EQ(answer_to("GET /metrics HTTP/1.1\r\nHost: localhost\r\nX: " + std::string(20'000, 'x')), "");
   EXPECT_EQ(outcome("GET /metrics"), "200 tbx_things 5");
 }
 
-TEST_F(Pages, GoAtOnceWhileSomebodyStillAsks) {
+TEST_F(Pages, TheServerStopsAtOnceDespiteOpenConnections) {
   std::vector<tcp::socket> silent;
   for (int i = 0; i < 40; ++i) silent.push_back(connected());
   const auto begun = std::chrono::steady_clock::now();
@@ -79,7 +79,7 @@ TEST_F(Pages, GoAtOnceWhileSomebodyStillAsks) {
   EXPECT_LT(std::chrono::steady_clock::now() - begun, std::chrono::seconds(2));
 }
 
-TEST_F(Pages, SayThatAPortIsTaken) {
+TEST_F(Pages, ListeningOnATakenPortIsReported) {
   const auto second = TextServer::listen(server_->port());
   ASSERT_FALSE(second);
   EXPECT_EQ(

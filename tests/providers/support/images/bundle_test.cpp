@@ -1,4 +1,4 @@
-// A bundle from one machine to another.
+// Writes a bundle and unpacks it, as on another machine.
 #include "providers/support/images/bundle.h"
 
 #include "tests/support/command_line.h"
@@ -21,7 +21,7 @@ class Bundle : public CommandTest {
   }
 };
 
-TEST_F(Bundle, PutsEachFileWhereItBelongs) {
+TEST_F(Bundle, UnpackingABundlePutsEachFileInItsPlace) {
   const auto files = unpack();
   ASSERT_TRUE(files) << files.error().message;
   EXPECT_EQ(files->size(), 2U);
@@ -29,7 +29,7 @@ TEST_F(Bundle, PutsEachFileWhereItBelongs) {
   EXPECT_EQ(read("there/charts/0a/cilium.tgz"), "a chart");
 }
 
-TEST_F(Bundle, OneThatWasDamagedOnItsWayChangesNothing) {
+TEST_F(Bundle, ADamagedBundleChangesNothing) {
   std::string bytes = read("lab.cpio");
   bytes[bytes.find("ddddd")] = 'x';
   write("lab.cpio", bytes);
@@ -39,7 +39,7 @@ TEST_F(Bundle, OneThatWasDamagedOnItsWayChangesNothing) {
   EXPECT_TRUE(fs::is_empty("there/host"));
 }
 
-TEST_F(Bundle, OneThatIsCutOffAndAnythingElseIsNone) {
+TEST_F(Bundle, ATruncatedBundleOrAnotherFileIsRefused) {
   write("lab.cpio", read("lab.cpio").substr(0, 100'000));
   EXPECT_FALSE(unpack());
   write("lab.cpio", "a text");

@@ -1,4 +1,4 @@
-// All container images of a cluster, by a talosctl that makes the folders which the real one makes.
+// Fetches all container images of a cluster with a fake talosctl, which writes the same folders as the real one.
 #include "providers/support/images/fetch_images.h"
 
 #include <gtest/gtest.h>
@@ -39,7 +39,7 @@ class FetchingTalosctl : public tbx::Tools {
   std::string recording = "talosctl-1.12.6/offline/image-k8s-bundle";
   Names fetched;
   std::string refused;
-  int comes_damaged = 0;  ///< so many times, and talosctl does not notice
+  int comes_damaged = 0;  ///< how many downloads arrive damaged without talosctl noticing
 
  private:
   static void put(const fs::path& file, const std::string& text) {
@@ -72,7 +72,7 @@ class FetchesImages : public CommandTest {
   FetchingTalosctl talosctl_;
 };
 
-TEST_F(FetchesImages, ThatKubernetesAndTheChartsNameInTheReleaseOfTheFile) {
+TEST_F(FetchesImages, FetchesChartImagesAndKubernetesImagesOfTheFilesRelease) {
   const auto images = fetch();
   ASSERT_TRUE(images) << images.error().message;
   std::ranges::sort(talosctl_.fetched);
@@ -87,7 +87,7 @@ TEST_F(FetchesImages, ThatKubernetesAndTheChartsNameInTheReleaseOfTheFile) {
   EXPECT_TRUE(exists("medium.iso"));
 }
 
-TEST_F(FetchesImages, InAReleaseOfTheirOwnWhereTheyAreNoPartOfKubernetes) {
+TEST_F(FetchesImages, ImagesOutsideKubernetesKeepTheirOwnVersions) {
   talosctl_.recording = "talosctl-releases/1.13.0/image-default";
   spec_.addons.clear();
   ASSERT_TRUE(fetch());
@@ -101,14 +101,14 @@ TEST_F(FetchesImages, InAReleaseOfTheirOwnWhereTheyAreNoPartOfKubernetes) {
              "registry.k8s.io/networking/kube-network-policies:v1.0.0", "registry.k8s.io/pause:3.10.1"}));
 }
 
-TEST_F(FetchesImages, OnceForAllMedia) {
+TEST_F(FetchesImages, StoredImagesAreNotFetchedAgain) {
   ASSERT_TRUE(fetch());
   talosctl_.fetched.clear();
   ASSERT_TRUE(fetch());
   EXPECT_EQ(talosctl_.fetched, Names{});
 }
 
-TEST_F(FetchesImages, AgainWhatComesDamaged) {
+TEST_F(FetchesImages, AnImageThatArrivesDamagedIsFetchedAgain) {
   talosctl_.comes_damaged = 2;
   const auto images = fetch();
   ASSERT_TRUE(images) << images.error().message;
@@ -116,7 +116,7 @@ TEST_F(FetchesImages, AgainWhatComesDamaged) {
   EXPECT_TRUE(std::ranges::all_of(*images, [](const StoredImage& image) { return image.bytes == 1000; }));
 }
 
-TEST_F(FetchesImages, AgainWhatWasDamagedOnTheDisk) {
+TEST_F(FetchesImages, AnImageDamagedOnDiskIsDeletedAndFetchedAgain) {
   const auto images = fetch();
   ASSERT_TRUE(images);
   const fs::path layer = fs::directory_iterator(images->front().folder / "blob")->path();
@@ -125,7 +125,7 @@ TEST_F(FetchesImages, AgainWhatWasDamagedOnTheDisk) {
   EXPECT_TRUE(fetch());
 }
 
-TEST_F(FetchesImages, OneThatIsRefusedIsNamedAndTheOthersAreKept) {
+TEST_F(FetchesImages, ARefusedImageIsNamedAndNoMediumIsWritten) {
   talosctl_.refused = "quay.io/cilium/cilium:v1.18.5";
   const auto images = fetch();
   ASSERT_FALSE(images);

@@ -14,7 +14,7 @@ class RunInTheLog : public CommandTest {
  protected:
   ~RunInTheLog() override { EXPECT_TRUE(log_calls_to({})); }
 
-  /// The log's line for an event of the action start-machine/m0, without its time.
+  /// Returns the log's line for an event of the action start-machine/m0, without its time.
   static std::string line_for(const Event& event) {
     EXPECT_TRUE(log_calls_to("run.log"));
     LoggedRun().on(event, starts(1), 0);

@@ -23,7 +23,7 @@ class OwnTools : public testing::Test {
 
   void put_own(const std::string& name) const { put(folder_ / "data" / "tbx" / "tools" / name); }
 
-  /// The name of the program that calls lead to where 1.13 and 1.14 fit.
+  /// Returns the name of the program that tbx would run if 1.13 and 1.14 fit.
   static std::string chosen(const MinorRelease& best = {1, 13}) {
     return LocalTools({{"talosctl", {{1, 13}, {1, 14}, best}}}).program("talosctl").filename().string();
   }
@@ -33,13 +33,13 @@ class OwnTools : public testing::Test {
   const test::EnvironmentVariable path_{"PATH", (folder_ / "bin").string()};
 };
 
-TEST_F(OwnTools, WithoutThemThePathIsUsed) {
+TEST_F(OwnTools, WithoutOwnToolsThePathIsSearched) {
   EXPECT_EQ(chosen(), "");
   put(folder_ / "bin" / "talosctl");
   EXPECT_EQ(chosen(), "talosctl");
 }
 
-TEST_F(OwnTools, AFittingOneComesBeforeThePath) {
+TEST_F(OwnTools, AFittingOwnToolWinsOverThePath) {
   put(folder_ / "bin" / "talosctl");
   for (const std::string name :
        {"talosctl-1.12.9", "talosctl-1.15.0", "talosctl-1.13.4.part-7", "talosctl-x", "helm-1.13.4"}) {
@@ -50,7 +50,7 @@ TEST_F(OwnTools, AFittingOneComesBeforeThePath) {
   EXPECT_EQ(chosen(), "talosctl-1.14.2");
 }
 
-TEST_F(OwnTools, WhatAnotherClusterNeedsChangesNothing) {
+TEST_F(OwnTools, TheBestReleaseWinsOverANewerOne) {
   put_own("talosctl-1.13.9");
   put_own("talosctl-1.13.12");
   put_own("talosctl-1.14.2");
@@ -58,7 +58,7 @@ TEST_F(OwnTools, WhatAnotherClusterNeedsChangesNothing) {
   EXPECT_EQ(chosen({1, 14}), "talosctl-1.14.2");
 }
 
-TEST_F(OwnTools, OneThatDoesNotFitIsBetterThanNone) {
+TEST_F(OwnTools, TheNearestReleaseIsUsedIfNoneFits) {
   put_own("talosctl-1.16.0");
   EXPECT_EQ(chosen(), "talosctl-1.16.0");
   put_own("talosctl-1.11.6");
@@ -66,13 +66,13 @@ TEST_F(OwnTools, OneThatDoesNotFitIsBetterThanNone) {
   EXPECT_EQ(chosen(), "talosctl-1.12.9");
 }
 
-TEST_F(OwnTools, AVariableComesBeforeAll) {
+TEST_F(OwnTools, AnEnvironmentVariableWinsOverOwnTools) {
   put_own("talosctl-1.13.12");
   const test::EnvironmentVariable named("TBX_TALOSCTL", "/elsewhere/my-talosctl");
   EXPECT_EQ(chosen(), "my-talosctl");
 }
 
-TEST_F(OwnTools, OthersAreTakenWhenOtherReleasesFit) {
+TEST_F(OwnTools, ChangingTheReleaseRangeSelectsAnotherTool) {
   put_own("talosctl-1.12.9");
   put_own("talosctl-1.13.12");
   LocalTools tools({{"talosctl", {{1, 13}, {1, 14}}}});

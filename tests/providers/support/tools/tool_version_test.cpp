@@ -1,4 +1,4 @@
-// Versions among what the tools print around them.
+// Finding the version in the output of each tool.
 #include "providers/support/tools/tool_version.h"
 
 #include "tests/support/command_line.h"
@@ -7,7 +7,7 @@
 namespace tbx::test {
 namespace {
 
-TEST(ToolVersion, IsFoundAsEachToolTellsIt) {
+TEST(ToolVersion, TheVersionIsFoundInEachToolsOutput) {
   EXPECT_EQ(version_in("Client v1.12.6\n"), "v1.12.6");
   EXPECT_EQ(version_in("v3.19.2+g8766e71"), "v3.19.2");
   EXPECT_EQ(version_in(R"({"clientVersion":{"major":"1","minor":"35","gitVersion":"v1.35.0","goVersion":"go1.25"}})"),
@@ -16,7 +16,7 @@ TEST(ToolVersion, IsFoundAsEachToolTellsIt) {
   EXPECT_EQ(version_in("no version at all 1.2"), "");
 }
 
-TEST(ToolVersion, OfAToolThatIsNotThereNamesTheVariable) {
+TEST(ToolVersion, TheErrorForAMissingToolNamesItsVariable) {
   const EnvironmentVariable nowhere("PATH", "/nowhere");
   EXPECT_EQ(ask_version("kubectl", {"version"}).problem,
             "kubectl was not found: install it with `tbx tools --install`, or set TBX_KUBECTL to its path");

@@ -1,4 +1,4 @@
-// The release pages of talosctl, kubectl and helm on one server of this machine, which misbehaves as it is told.
+// A local server that stands in for the release pages of talosctl, kubectl and helm, and misbehaves on request.
 #pragma once
 
 #include <atomic>
@@ -11,26 +11,26 @@
 
 namespace tbx::test {
 
-/// A program of 1000 bytes that says its version as the real one does.
+/// Returns a script of 1000 bytes that prints its version as the real tool does.
 std::string program_text(const std::string& tool, const std::string& version);
 
-/// A mirror: the files by their addresses without https://. They change before the first request only.
+/// Serves `files` like a mirror, by their URLs without https://. Change `files` only before the first request.
 class ToolPublisher {
  public:
   ToolPublisher();
 
-  /// For this machine, with its checksum.
+  /// Adds the tool for this machine's platform, and its checksum.
   void publish(const std::string& tool, const std::string& version);
-  /// For TBX_TOOLS_MIRROR.
+  /// Returns the value for TBX_TOOLS_MIRROR.
   std::string address() const;
-  /// "github.com/…/talosctl-linux-amd64", with " from 1000" where only the rest was asked for.
+  /// Returns the requested paths, such as "github.com/…/talosctl-linux-amd64". A range request adds " from 1000".
   std::vector<std::string> asked() const;
 
   std::map<std::string, std::string> files;
-  std::atomic<std::size_t> breaks_off_after = 0;  ///< bytes of each answer; 0: it never does
-  std::atomic<bool> hangs = false;                ///< instead of breaking off
+  std::atomic<std::size_t> breaks_off_after = 0;  ///< cuts each answer after this many bytes; 0 never cuts
+  std::atomic<bool> hangs = false;                ///< makes a cut answer hang instead of closing
   std::atomic<bool> knows_ranges = true;
-  mutable std::atomic<int> refuses_the_rest = 0;  ///< so many times, since it is busy
+  mutable std::atomic<int> refuses_the_rest = 0;  ///< how many range requests get "503 busy"
 
  private:
   HttpReply answer(const std::string& head) const;
