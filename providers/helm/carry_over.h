@@ -19,9 +19,9 @@ struct PostRenderer {
 /// Returns the live values of this release's fields that the cluster file accepts. Errors come from the API.
 Result<std::vector<CarriedNumber>> numbers_to_carry(const ReleaseWork& work, const ReleaseRecord& record);
 
-/// Returns a post-renderer that keeps those live values, or an empty one if there are none. Helm 3 calls any program,
-/// but Helm 4 calls only plugins, so this function writes a plugin into `folder`. An API error fails the call, since
-/// the upgrade would otherwise revert the numbers.
+/// Returns a post-renderer that keeps the accepted fields at their live values, or an empty one if there are none. Helm
+/// 3 calls any program, but Helm 4 calls only plugins, so this function writes a plugin into `folder`. An API error
+/// fails the call, since the upgrade would otherwise revert the numbers.
 Result<PostRenderer> post_renderer(const ReleaseWork& work, const ReleaseRecord& record, HelmVersion version,
                                    const PrivateWorkFolder& folder);
 

@@ -50,7 +50,7 @@ TEST_F(OwnTools, AFittingOwnToolWinsOverThePath) {
   EXPECT_EQ(chosen(), "talosctl-1.14.2");
 }
 
-TEST_F(OwnTools, TheBestReleaseWinsOverANewerOne) {
+TEST_F(OwnTools, TheToolReleaseThatFitsBestWinsOverANewerOne) {
   put_own("talosctl-1.13.9");
   put_own("talosctl-1.13.12");
   put_own("talosctl-1.14.2");
