@@ -5,8 +5,8 @@
 
 namespace tbx {
 
-/// Whether a patch of the node encrypts a disk by the node's ID: its key is made from the machine's UUID, so that no
-/// other machine can open it. Source: Talos docs, "Disk Encryption".
+/// Whether a patch of the node encrypts a disk by the node's ID. The key then derives from the machine's UUID, so no
+/// other machine can open the disk. Source: Talos docs, "Disk Encryption".
 bool encrypts_by_node_id(const NodeSpec& node);
 
 }  // namespace tbx

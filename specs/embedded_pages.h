@@ -5,7 +5,7 @@
 
 namespace tbx {
 
-/// docs/safety-rules.md alone, which has a section for each rule.
+/// Holds only docs/safety-rules.md, which has a section for each rule.
 std::span<const EmbeddedFile> embedded_pages();
 
 }  // namespace tbx

@@ -3,7 +3,7 @@
 namespace tbx {
 
 void leave_out_ended(std::string_view today, ClusterSpec& spec) {
-  // Days are written with all their digits, so that their texts are in the order of time.
+  // Dates have a fixed width, so comparing their texts compares the days.
   std::erase_if(spec.accepted, [&](const AcceptedField& each) { return !each.until.empty() && each.until < today; });
 }
 

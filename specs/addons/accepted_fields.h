@@ -1,4 +1,4 @@
-// Numbers that the file leaves to somebody else, such as an autoscaler: which of them still count.
+// Drops the expired entries of `accept`, the fields that the file leaves to somebody else, such as an autoscaler.
 #pragma once
 
 #include <string_view>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// Leaves out those whose last day is before `today`, such as "2026-12-24". An empty `today` leaves out none.
+/// Removes the accepted fields whose last day is before `today`, such as "2026-12-24". An empty `today` removes none.
 void leave_out_ended(std::string_view today, ClusterSpec& spec);
 
 }  // namespace tbx

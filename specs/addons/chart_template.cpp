@@ -6,7 +6,7 @@
 namespace tbx {
 namespace {
 
-/// The first word of `{{- if .Values.a }}`.
+/// The first word of an expression: "if" for `{{- if .Values.a }}`.
 std::string_view first_word(std::string_view expression) {
   const std::size_t start = expression.find_first_not_of("{- \t\r\n");
   if (start == std::string_view::npos) return "";
@@ -19,7 +19,7 @@ bool opens_block(std::string_view word) {
   return std::ranges::find(words, word) != words.end();
 }
 
-/// Lines with nothing but expressions make none of their own: `{{- include "labels" . | nindent 4 }}`.
+/// Whether the expression is alone on its line, like `{{- include "labels" . | nindent 4 }}`. It then gets no stand-in.
 bool is_alone(std::string_view text, std::size_t start, std::size_t end) {
   const std::size_t line = text.rfind('\n', start) + 1;
   const std::string_view before = text.substr(line, start - line);

@@ -1,4 +1,4 @@
-// A template of a chart, as far as it says the same whatever the values are.
+// Extracts the part of a chart's template that does not depend on the values.
 #pragma once
 
 #include <string>
@@ -6,8 +6,8 @@
 
 namespace tbx {
 
-/// Without what stands in a condition, a loop or a definition; what is filled in elsewhere becomes the text `x`. Mostly
-/// it is YAML then.
+/// Drops conditions, loops and definitions, and replaces other expressions with the text `x`. The result is usually
+/// YAML.
 std::string unconditional_part(std::string_view chart_template);
 
 }  // namespace tbx

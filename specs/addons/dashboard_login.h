@@ -10,7 +10,7 @@ namespace tbx {
 
 struct DashboardLogin {
   std::string user;      ///< from the addon's values; may be empty
-  std::string password;  ///< the same
+  std::string password;  ///< from the addon's values; may be empty
   /// The Secret in the cluster that has the present login.
   std::string secret_namespace;
   std::string secret;

@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-/// What decides over the ranges, as Talos has it by default.
+/// The settings that determine the pod ranges, with Talos' defaults.
 struct Settings {
   std::vector<std::string> subnets{"10.244.0.0/16"};
   int ipv4_length = 24;
@@ -21,7 +21,7 @@ struct Settings {
   bool are_given_by_kubernetes = true;
 };
 
-/// A number, or a text as the arguments of Kubernetes' programs are written.
+/// Reads a prefix length from a number, or from a text as in the arguments of Kubernetes' programs.
 void take_length(const json& value, int& length) {
   if (value.is_number_integer()) length = value.get<int>();
   if (!value.is_string()) return;
@@ -69,13 +69,13 @@ Settings settings_of(const ClusterSpec& spec) {
   }
   const auto network = std::ranges::find_if(spec.addons, &AddonSpec::is_cni);
   if (network != spec.addons.end()) {
-    // Cilium's own default has ranges of its own, and so may another network.
+    // By default Cilium hands out its own ranges, and other networks may do so too.
     settings.are_given_by_kubernetes = value_at(json::parse(network->values), "ipam.mode") == "kubernetes";
   }
   return settings;
 }
 
-/// Of a subnet like `10.244.0.0/16` or `fd00::/56`; nothing for another text.
+/// The ranges in a subnet like `10.244.0.0/16` or `fd00::/56`. Empty for a text without a slash.
 std::optional<PodRanges> ranges_in(const std::string& subnet, const Settings& settings) {
   const std::size_t slash = subnet.find('/');
   if (slash == std::string::npos) return std::nullopt;

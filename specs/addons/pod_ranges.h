@@ -1,5 +1,4 @@
-// The addresses of the pods: Kubernetes gives those of each node a range of their own, and keeps it while the Node
-// lives.
+// Counts the address ranges for pods. Kubernetes gives each node one range, which the Node keeps as long as it exists.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +10,16 @@
 namespace tbx {
 
 struct PodRanges {
-  std::string subnet;           ///< from which they are taken: "10.244.0.0/24"
-  int node_prefix_length = 24;  ///< of the range of one node
-  std::uint64_t count = 0;      ///< so many nodes get one
+  std::string subnet;           ///< the subnet that the ranges come from, such as "10.244.0.0/24"
+  int node_prefix_length = 24;  ///< the prefix length of one node's range
+  std::uint64_t count = 0;      ///< how many nodes can get a range
 };
 
-/// By the spec and the control plane's patches; of two subnets the one with fewer. Nothing where it is not Kubernetes
-/// that gives pods their addresses, but a network with ranges of its own.
+/// Reads the ranges from the spec and the control plane's patches. Of two subnets, the one with fewer ranges counts.
+/// Empty if the pod network hands out its own ranges instead of Kubernetes.
 std::optional<PodRanges> pod_ranges(const ClusterSpec& spec);
 
-/// "10.244.0.0/22": the subnet with the same beginning that has enough for so many nodes. Pre: an IPv4 subnet.
+/// Widens the subnet until it has ranges for `node_count` nodes, such as "10.244.0.0/22". Pre: the subnet is IPv4.
 std::string subnet_for_pods_of(const PodRanges& ranges, std::uint64_t node_count);
 
 }  // namespace tbx

@@ -45,7 +45,7 @@ std::string of_pod(const json& pod) {
   return "";
 }
 
-/// The pod stands some levels below a workload: in its template, of a CronJob in that of its Job.
+/// Finds the pod inside a workload: in its template or, for a CronJob, in the template of its Job.
 std::string of_workload(const json& value) {
   if (!value.is_object()) return "";
   if (value.contains("containers")) return of_pod(value);

@@ -1,4 +1,4 @@
-// What a namespace of the Pod Security level "baseline" refuses, as Talos enforces it everywhere but in kube-system.
+// Finds what the Pod Security level "baseline" forbids. Talos enforces that level everywhere but in kube-system.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,8 +7,8 @@
 
 namespace tbx {
 
-/// What the pods of these rendered objects use that only a privileged namespace lets in: "hostPath", "hostNetwork",
-/// "privileged containers", "the capability NET_ADMIN". Empty: nothing, or the objects label their namespace
+/// Names a feature of these rendered objects' pods that only a privileged namespace allows: "hostPath", "hostNetwork",
+/// "privileged containers", "the capability NET_ADMIN". Empty if there is none, or if the objects label their namespace
 /// themselves. Source: kubernetes.io, "Pod Security Standards".
 std::string needs_privileged_namespace(std::span<const nlohmann::json> objects);
 

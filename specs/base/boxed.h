@@ -1,4 +1,4 @@
-// A value that lies elsewhere, so that what holds it stays small.
+// Keeps a value on the heap, so that the struct which holds it stays small.
 #pragma once
 
 #include <memory>
@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Copied and compared as the value itself. One that was moved from may only be assigned or destroyed.
+/// A Boxed is copied and compared like the value itself. After a move, it may only be assigned or destroyed.
 template <class T>
 class Boxed {
  public:

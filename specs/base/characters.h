@@ -1,4 +1,4 @@
-// The characters of UTF-8 text: what they are, and how much room a terminal gives them.
+// Decodes the characters of UTF-8 text, and measures their width in a terminal.
 #pragma once
 
 #include <cstddef>
@@ -12,13 +12,13 @@ struct Character {
   bool valid = false;
 };
 
-/// Overlong forms, surrogates and cut sequences are not valid (RFC 3629): then one byte is taken, as U+FFFD.
+/// Overlong forms, surrogates and truncated sequences are invalid (RFC 3629). The result is then U+FFFD, one byte long.
 Character character_at(std::string_view text, std::size_t at);
 
-/// Turns text around or hides it: never shown as it is.
+/// Whether the character can reverse or hide text, so that tbx must never print it as it is.
 bool is_control(char32_t code);
 
-/// 0 for combining marks, 2 for East Asian wide forms and emoji.
+/// The character's width: 0 for combining marks, 2 for East Asian wide forms and emoji, else 1.
 std::size_t columns_of(char32_t code);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// Histories that tbx keeps for people: short, and of the last days alone.
+// Keeps tbx's histories for people short and recent.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace tbx {
 
-/// Puts the entry before the others. What is older than it by more than 30 days goes, and so does all beyond 100.
+/// Adds the entry at the front. Drops entries that are over 30 days older than it, and all beyond the newest 100.
 template <class Entry>
 void keep_recent(std::vector<Entry>& newest_first, Entry entry, std::int64_t Entry::*time_seconds) {
   constexpr std::int64_t longest_seconds = 30 * day_seconds;

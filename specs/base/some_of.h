@@ -1,4 +1,4 @@
-// "a, b and 3 more": a list that stays short however many there are.
+// Shortens a list of any length to a text such as "a, b and 3 more".
 #pragma once
 
 #include <algorithm>

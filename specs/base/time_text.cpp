@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view form = "0000-00-00T00:00:00Z";
 
-/// The digits of `text` that stand where `form` has its own, as numbers. Empty: `text` has another form.
+/// The six numbers in `text`, from year to second. Empty if `text` does not match `form`.
 std::optional<std::array<int, 6>> numbers_in(std::string_view text) {
   if (text.size() != form.size()) return {};
   for (std::size_t i = 0; i < form.size(); ++i) {

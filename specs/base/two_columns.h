@@ -1,4 +1,4 @@
-// Lists of words with what they mean, as help pages show them.
+// Lays out terms and their meanings in two columns, for help pages.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ struct TextRow {
   std::string right;  ///< may be empty
 };
 
-/// The left column is as wide as its words are, up to two fifths of the page. Longer ones stand above what they mean.
+/// The left column is as wide as its terms, up to two fifths of the page. A longer term goes above its meaning.
 std::string two_columns(const std::vector<TextRow>& rows, int width);
 
 }  // namespace tbx

@@ -22,8 +22,8 @@ constexpr const char* authority_key = "certificate-authority-data";
 constexpr const char* certificate_key = "client-certificate-data";
 constexpr const char* private_key = "client-key-data";
 
-/// What the file has under the cluster's name, and what of it belongs to the cluster. A user does if the certificate is
-/// the cluster's, or if a context connects the user with the cluster.
+/// Which entries with the cluster's name the file has, and which of them belong to the cluster. The user entry belongs
+/// to it if it has the cluster's certificate, or if a context connects it with the cluster.
 struct Present {
   explicit Present(const KubeconfigText& text, const KubeconfigEntries& entries) {
     const json& cluster = text.entry(clusters, entries.name);
@@ -46,7 +46,7 @@ struct Present {
   bool is_cluster_ours = false;
   bool is_user_ours = false;
   bool is_context_ours = false;
-  bool has_certificate = false;  ///< false: the user logs in another way
+  bool has_certificate = false;  ///< false if the user logs in another way
 };
 
 bool set_in(KubeconfigText& text, std::string_view list, const std::string& name, const char* key,
@@ -97,14 +97,14 @@ bool remove(KubeconfigText& text, const KubeconfigEntries& entries, const Presen
   return !has_cluster || text.remove(clusters, *text.find(clusters, name));
 }
 
-/// The kind of an entry with this name that is not the cluster's, such as "cluster". Empty: there is none.
+/// The kind of an entry that has this name but is not the cluster's, such as "cluster". Empty if there is none.
 std::string_view foreign_entry(const Present& present) {
   if (present.has_cluster && !present.is_cluster_ours) return "cluster";
   if (present.has_context && !present.is_context_ours) return "context";
   return present.has_user && !present.is_user_ours ? "user" : "";
 }
 
-/// The list that has two entries with this name, which kubectl refuses. Empty: none has.
+/// The list that has two entries with this name, which kubectl refuses. Empty if no list does.
 std::string_view list_with_twins(const KubeconfigText& text, const std::string& name) {
   for (const std::string_view list : {clusters, contexts, users}) {
     const auto has_name = [&](const json& item) { return at(item, {"name"}) == name; };

@@ -10,8 +10,8 @@ namespace tbx {
 /// The lists clusters, users and contexts each get an entry with this name. The last three members are base64.
 struct KubeconfigEntries {
   std::string name;
-  std::string server;     ///< https://10.0.0.2:6443
-  std::string authority;  ///< each cluster has its own: it shows that an entry belongs to this cluster
+  std::string server;     ///< such as https://10.0.0.2:6443
+  std::string authority;  ///< the CA certificate; it is unique, so it identifies the cluster's entry
   std::string certificate;
   std::string key;
   bool operator==(const KubeconfigEntries&) const = default;
@@ -27,7 +27,8 @@ enum class KubeconfigEdit {
 };
 
 /// Returns the file's new bytes, in its encoding. Only these entries and the current context change; every other byte
-/// stays. Without bytes, it makes a new file. The error says why the file can't be edited, and continues "<file>: ".
+/// stays. Empty `bytes` make a new file. The error says why the file can't be edited, and is worded to follow "<file>:
+/// ".
 tl::expected<std::string, std::string> edit_kubeconfig(std::string_view bytes, const KubeconfigEntries& entries,
                                                        KubeconfigEdit edit);
 

@@ -15,7 +15,7 @@ using nlohmann::json;
 
 std::string section_of(std::string_view list) { return std::string(list.substr(0, list.size() - 1)); }
 
-/// With quotes if the text would mean something else without them.
+/// Writes a scalar, with quotes if the text would mean something else without them.
 std::string scalar_text(const std::string& value, bool is_quoted) {
   constexpr std::string_view harmless = "+/=._:-@";
   const auto is_letter = [](char letter) { return std::isalnum(static_cast<unsigned char>(letter)) != 0; };
@@ -27,7 +27,7 @@ std::string scalar_text(const std::string& value, bool is_quoted) {
   return is_plain ? value : json(value).dump();
 }
 
-/// Each member on its own line, as kubectl writes them. The first member continues the present line.
+/// Writes each member on its own line, as kubectl does. The first member continues the current line.
 std::string block_lines(const json& members, const std::string& indent, std::string_view line_break) {
   std::string text;
   for (const auto& [key, value] : members.items()) {
@@ -101,7 +101,7 @@ bool KubeconfigText::remove(std::string_view list, std::size_t index) {
   json& items = changed[std::string(list)];
   items.erase(index);
   const auto member = find_member(*read_.root, list);
-  if (!member) return false;  // a merge key (<<) brought it
+  if (!member) return false;  // the list came from a merge key (<<)
   const YamlNode& node = *read_.root->children[*member + 1];
   const bool is_in_lines = !is_flow(*read_.source, node);
   if (is_in_lines && items.empty()) items = nullptr;

@@ -37,7 +37,7 @@ class KubeconfigText {
   /// Pre: the path exists, except perhaps its last step.
   bool set(const MemberPath& path, const std::string& wanted);
   bool append(std::string_view list, const std::string& name, const nlohmann::json& content);
-  /// Pre: the list has so many entries.
+  /// Pre: the list has an entry at `index`.
   bool remove(std::string_view list, std::size_t index);
 
  private:
@@ -49,7 +49,7 @@ class KubeconfigText {
   KubeconfigText(std::string text, Read read) : text_(std::move(text)), read_(std::move(read)) {}
 
   static tl::expected<Read, std::string> read_text(const std::string& text);
-  /// Uses the first way after which the text has exactly this value.
+  /// Applies the first edit in `ways` that gives the text exactly the value `wanted`.
   bool take(const std::vector<Edit>& ways, const nlohmann::json& wanted);
 
   std::vector<Edit> ways_to_append(const std::string& list, const nlohmann::json& item) const;

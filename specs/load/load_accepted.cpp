@@ -1,4 +1,4 @@
-// What `accept` leaves to others in the cluster.
+// Loads the key `accept`, which lists the fields that the file leaves to others in the cluster.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 namespace tbx {
 namespace {
 
-/// Of all addons in the file, also of those that are not enabled.
+/// The names of all addons in the file, including disabled ones.
 std::vector<std::string> addons_in(const Field& spec) {
   std::vector<std::string> names;
   for (const Field& addon : children(member(spec, "addons"))) {
@@ -25,7 +25,7 @@ std::vector<std::string> addons_in(const Field& spec) {
   return names;
 }
 
-/// Whether it is a day of the calendar in the form "2027-03-01".
+/// Whether the text is a valid date in the form "2027-03-01".
 bool is_day(std::string_view text) {
   constexpr std::string_view form = "0000-00-00";
   const auto fits = [](char c, char expected) { return expected == '-' ? c == '-' : c >= '0' && c <= '9'; };
@@ -50,7 +50,7 @@ void load_thing(Loading& loading, const Field& thing, const std::vector<std::str
 
 void load_field(Loading& loading, const Field& field, AcceptedField& accepted) {
   accepted.field = text_of(field).value_or("");
-  const bool names_object = std::ranges::count(accepted.field, ' ') >= 2;  // its kind, its name, and what is in it
+  const bool names_object = std::ranges::count(accepted.field, ' ') >= 2;  // the form is "kind name path"
   if (!field || names_object) return;
   complain(loading, field.path,
            fmt::format("{} does not say in which object it is: copy the whole field from tbx drift, such as "

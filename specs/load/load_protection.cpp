@@ -10,7 +10,7 @@
 namespace tbx {
 namespace {
 
-/// The number at the end of the name. 0: it has none.
+/// The number at the end of the name, or 0 if there is none.
 int number_in(std::string_view name) {
   const std::string_view digits = name.substr(name.find_last_not_of("0123456789") + 1);
   int number = 0;
@@ -18,8 +18,8 @@ int number_in(std::string_view name) {
   return number;
 }
 
-/// The node that the user probably meant: one with the same number, even if it was written with other zeros in front.
-/// Empty: no node is near enough.
+/// The node that the user probably meant: one with the same number, even with other leading zeros. Empty if no node is
+/// close enough.
 std::string probable_node(const ClusterSpec& spec, std::string_view name) {
   std::vector<std::string> names;
   std::ranges::transform(spec.nodes, std::back_inserter(names), &NodeSpec::name);

@@ -22,7 +22,7 @@ void warn_at(Loading& loading, const WrittenValues& written, const std::string& 
 bool begins_step(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool belongs_to_step(char c) { return begins_step(c) || (c >= '0' && c <= '9') || c == '-'; }
 
-/// "grafana.adminPassword" -> "grafana", "adminPassword". Empty: the key is not a path of values.
+/// Splits "grafana.adminPassword" into "grafana" and "adminPassword". Empty if the key is not a path of values.
 std::vector<std::string> steps_in(std::string_view key) {
   std::vector<std::string> steps;
   while (true) {
@@ -34,7 +34,7 @@ std::vector<std::string> steps_in(std::string_view key) {
   }
 }
 
-/// "grafana: {adminPassword: …}"
+/// Writes the steps as nested YAML: "grafana: {adminPassword: …}".
 std::string nested(const std::vector<std::string>& steps) {
   std::string text = steps.front() + ": ";
   for (auto step = steps.begin() + 1; step != steps.end(); ++step) text += "{" + *step + ": ";
@@ -51,8 +51,8 @@ bool names_a_file_or_host(const std::string& ending) {
   return std::ranges::binary_search(endings, ending);
 }
 
-/// Whether the user meant the key as a path. `known`: the known defaults at the same place. At the top level, charts
-/// use keys with dots only for files.
+/// Whether the user meant the key as a path. `known` holds the known defaults at the same place. At the top level,
+/// charts use keys with dots only for files.
 bool is_meant_as_path(const std::vector<std::string>& steps, const json& value, const json& known, bool is_at_top) {
   if (at(known, {steps.front()}).is_object()) return true;
   const bool may_be_text_of_file =
@@ -76,7 +76,7 @@ void check_dots(Loading& loading, const WrittenValues& written, const json& valu
   }
 }
 
-/// Where the Helm values are in the Kubernetes objects of other tools. Empty: unknown.
+/// The path of the Helm values in another tool's Kubernetes object. Empty for an unknown kind.
 std::string place_of_values(const std::string& kind) {
   if (kind == "HelmRelease") return "spec.values";
   if (kind == "Application" || kind == "ApplicationSet") return "helm.valuesObject";

@@ -1,19 +1,19 @@
-// Helm values in a form that Helm takes without a word, and of which the chart reads nothing.
+// Warns about Helm values in a shape that Helm accepts silently but the chart ignores.
 #pragma once
 
 #include "specs/load/addon_wish.h"
 
 namespace tbx {
 
-/// Values as somebody wrote them, and where.
+/// Helm values as the user wrote them, and their place in the document.
 struct WrittenValues {
   const Document& document;
   const nlohmann::json& value;  ///< an object
-  std::string path;             ///< of the whole within the document
+  std::string path;             ///< the path of `value` within the document
 };
 
-/// Warnings, with the right form: for keys with dots that are meant as paths, for values below the chart's own name,
-/// and for a Kubernetes object around the values. Files such as `grafana.ini` are real keys.
+/// Warns about three mistakes and shows the right form: keys with dots that are meant as paths, values below the
+/// chart's own name, and a Kubernetes object around the values. File names such as `grafana.ini` are real keys.
 void check_value_shapes(Loading& loading, const AddonWish& wish, const WrittenValues& written);
 
 }  // namespace tbx

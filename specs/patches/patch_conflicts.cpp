@@ -19,7 +19,7 @@ struct Conflict {
   std::string_view kind;
   std::string_view older;  ///< JSON pointer
   WrittenBy by;
-  std::string_view key = "";  ///< JSON pointer: only a document with this conflicts
+  std::string_view key = "";  ///< JSON pointer; if set, the document conflicts only if it has this key
 };
 
 /// Source: V1Alpha1ConflictValidate of each document below pkg/machinery/config/types, Talos 1.12 to 1.14; what tbx

@@ -20,8 +20,8 @@ using nlohmann::json;
 /// The release that reads the patch.
 struct Reader {
   int minor = 0;
-  bool is_open = false;   ///< the file names no Talos: a new cluster gets this one, an existing one may run another
-  bool is_newer = false;  ///< than all releases in config_types.txt
+  bool is_open = false;   ///< the file names no Talos version, so an existing cluster may run another release
+  bool is_newer = false;  ///< the version is newer than all releases in config_types.txt
 };
 
 Reader reader_of(const ClusterSpec& spec) {
@@ -97,7 +97,7 @@ class FieldCheck {
     }
   }
 
-  /// `fields`: the key takes different things in different releases, and has one entry for each.
+  /// `fields` has several entries if the key's type differs between releases.
   void check_field(std::span<const TalosField> fields, const json& value, const std::string& path) {
     const auto field =
         std::ranges::find_if(fields, [&](const TalosField& each) { return each.releases.has(reader_.minor); });
@@ -201,7 +201,7 @@ class FieldCheck {
   Loading& loading_;
   const Patch& patch_;
   Reader reader_;
-  bool is_certain_ = true;  ///< false: the patch may be read by a release in which the key takes something else
+  bool is_certain_ = true;  ///< false if the patch may be read by a release in which the key has another type
 };
 
 }  // namespace

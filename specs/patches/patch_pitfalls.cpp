@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-/// Null if the patch has no such value, or deletes it.
+/// The value at `pointer`. Null if the patch has no such value, or deletes it.
 json value_at(const json& patch, const std::string& pointer) {
   const json::json_pointer at(pointer);
   if (!patch.contains(at)) return nullptr;
@@ -124,7 +124,7 @@ void check_own_node(Loading& loading, const Patch& patch) {
   }
 }
 
-/// The items of a list, each with its place. Those that are deleted are left out.
+/// The items of a list, each with its place. Items that the patch deletes are left out.
 std::vector<std::pair<std::string, json>> items_at(const json& patch, const std::string& place) {
   std::vector<std::pair<std::string, json>> items;
   const json list = value_at(patch, place);

@@ -9,8 +9,8 @@ namespace tbx {
 namespace {
 
 struct OtherKeys {
-  std::string_view key;     ///< as it is called here
-  std::string_view others;  ///< in lower case, without hyphens and underscores, between spaces
+  std::string_view key;     ///< the key's name in tbx
+  std::string_view others;  ///< other tools' names: lower case, no hyphens or underscores, between spaces
 };
 
 constexpr std::array keys{

@@ -1,4 +1,4 @@
-// Keys as other tools call them.
+// Maps the names that other tools use for a key to tbx's name.
 #pragma once
 
 #include <span>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// What `key` is called here, where it is one of `known`: "cpus" for "cores". Empty: nothing is known to be called so.
+/// tbx's name for `key`, such as "cpus" for "cores". Empty if no name in `known` matches.
 std::string key_known_as(std::string_view key, std::span<const std::string> known);
 
 }  // namespace tbx

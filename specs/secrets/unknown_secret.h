@@ -1,4 +1,4 @@
-// Secrets that can't be had where nothing needs them, such as `!env NAME` in the pipeline of a fork.
+// A placeholder for secrets that are unavailable and not needed, such as `!env NAME` in the pipeline of a fork.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -8,17 +8,16 @@
 
 namespace tbx {
 
-/// Stands in their place. It is the same as any other value, and is never written anywhere.
-///
-/// Who loads a file says what he does without: his LoadOptions::read_variable answers this when it is asked for "!env",
-/// "!file" or "sops", which are no names of variables.
+/// Stands for a missing secret. It compares equal to any value, and is never written anywhere. To load a file without a
+/// kind of secret, let LoadOptions::read_variable return this for "!env", "!file" or "sops", which no variable can be
+/// named.
 inline constexpr std::string_view unknown_secret = "secret:unknown";
 
-/// Whether two JSON values are the same as far as they are known. Fingerprints that an earlier tbx stored are the same
-/// as those of today, see kept_secrets.h.
+/// Whether two JSON values are equal, as far as both are known. A fingerprint that an older tbx stored equals today's
+/// fingerprint of the same secret; see kept_secrets.h.
 bool is_same_as_known(const nlohmann::json& left, const nlohmann::json& right);
 
-/// Whether any value of the spec is unknown_secret. Nothing may be written by such a spec.
+/// Whether any value of the spec is unknown_secret. Such a spec must not be used to write anything.
 bool lacks_secrets(const ClusterSpec& spec);
 
 }  // namespace tbx

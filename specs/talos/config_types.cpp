@@ -25,7 +25,7 @@ int number_or(std::string_view digits, int otherwise) {
   return number;
 }
 
-/// "12-", "-13", "12-13"; an empty text: all of them.
+/// Parses a range of releases: "12-", "-13" or "12-13". An empty text means all releases.
 TalosReleases releases_of(std::string_view text, const TalosReleases& all) {
   const std::string_view first = take_until(text, '-');
   return {number_or(first, all.first), number_or(text, all.last)};

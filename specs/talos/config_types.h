@@ -1,4 +1,4 @@
-// What a machine config of Talos may hold, release by release: config_types.txt, read when it is first asked for.
+// The keys that a Talos machine config may hold in each release. The table config_types.txt is parsed on first use.
 #pragma once
 
 #include <span>
@@ -8,7 +8,7 @@
 
 namespace tbx {
 
-/// Minor releases of Talos 1, from the first to the last of them.
+/// An inclusive range of minor releases of Talos 1.
 struct TalosReleases {
   int first = 0;
   int last = 0;
@@ -18,38 +18,38 @@ struct TalosReleases {
 
 struct TalosType;
 
-/// A key of a mapping. One that takes something else in another release is there once for each.
+/// A key of a mapping. A key whose type differs between releases has one field for each type.
 struct TalosField {
   std::string_view name;
-  std::string_view word;  ///< what it takes, in the words that config_types.txt explains
+  std::string_view word;  ///< the key's type, in the words that config_types.txt explains
   TalosReleases releases;
-  const TalosType* part = nullptr;  ///< the mapping that it is, or that its items are; null: single values
+  const TalosType* part = nullptr;  ///< the mapping type of the value or its items; null for scalars
 };
 
 /// A document, or a mapping within one.
 struct TalosType {
-  std::string_view name;  ///< of a document: its kind
+  std::string_view name;  ///< for a document, this is its kind
   TalosReleases releases;
   bool is_document = false;
-  bool is_for_control_planes = false;  ///< Talos refuses it on workers
+  bool is_for_control_planes = false;  ///< Talos refuses the document on workers
   std::vector<TalosField> fields;      ///< sorted by name, then by release
 };
 
-/// Those that the table describes.
+/// The releases that the table describes.
 TalosReleases described_talos_releases();
 
 /// The document without a kind, with `machine` and `cluster`.
 const TalosType& main_talos_document();
 
-/// Null: no release that is described has such a document.
+/// Returns null if no described release has such a document.
 const TalosType* find_talos_document(std::string_view kind);
 std::vector<std::string> talos_document_kinds();
 
-/// A field's word without the * that tells its zero from nothing.
+/// Strips the * from a field's word. The * marks fields in which zero differs from absent.
 inline std::string_view without_star(std::string_view word) { return word.substr(word.starts_with('*') ? 1 : 0); }
 bool is_talos_number(std::string_view word);
 
-/// All fields of this name; none: it is no key of the type.
+/// All fields with this name; empty if the type has no such key.
 std::span<const TalosField> find_talos_fields(const TalosType& type, std::string_view name);
 
 }  // namespace tbx

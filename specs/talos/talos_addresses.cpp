@@ -1,4 +1,4 @@
-// IP addresses as Go writes them: those of version 6 have several forms.
+// Formats IP addresses as Go does. An IPv6 address can be written in several ways.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t group_count = 8;
 using Groups = std::array<std::uint16_t, group_count>;
 
-/// "fd00:0:1" -> 3 groups, from `first` on; none: it is no such list.
+/// Reads a text like "fd00:0:1" into `groups` from index `first` on. Returns the count, or nothing for an invalid text.
 std::optional<std::size_t> read_groups(std::string_view text, Groups& groups, std::size_t first) {
   std::size_t count = 0;
   while (!text.empty()) {
@@ -43,7 +43,7 @@ std::optional<Groups> groups_of(std::string_view address) {
   return groups;
 }
 
-/// The longest row of zeros is left out, the first of several; one alone stays.
+/// Replaces the longest run of zero groups with "::". The first run wins a tie, and a single zero group stays.
 std::string shortest_form(const Groups& groups) {
   std::size_t start = 0;
   std::size_t longest = 1;

@@ -15,13 +15,13 @@ using nlohmann::json;
 
 /// What the table of types says of a leaf.
 struct Leaf {
-  std::string_view word;    ///< of a single value; empty: a mapping, or a field that no release has
-  bool is_own_key = false;  ///< its key is one of the user's
-  bool is_free = false;     ///< Talos passes it on as it comes
-  int first_release = 0;    ///< of the fields that lead there, the newest; a minor of Talos 1
+  std::string_view word;    ///< the type of a scalar; empty for a mapping, or a field that no release has
+  bool is_own_key = false;  ///< the user chose the key
+  bool is_free = false;     ///< Talos passes the value on unchanged
+  int first_release = 0;    ///< the first minor release of Talos 1 that has all fields of the path
 };
 
-/// "[eth0].mtu" -> ".mtu". An address in brackets may hold some itself.
+/// Skips a leading bracket: "[eth0].mtu" gives ".mtu". An address in brackets may itself contain brackets.
 std::string_view after_brackets(std::string_view path) {
   if (!path.starts_with('[')) return path;
   for (std::size_t end = path.find(']'); end != std::string_view::npos; end = path.find(']', end + 1)) {
@@ -37,10 +37,10 @@ const TalosField* newest_field(const TalosType& type, std::string_view name) {
   return newest == fields.end() ? nullptr : &*newest;
 }
 
-/// `path`: begins with the name of a field.
+/// `path` begins with the name of a field.
 std::optional<Leaf> leaf_below(const TalosType& type, std::string_view path);
 
-/// Keys of one's own may hold dots, as `docker.io` does: those of a mapping end where the rest makes sense.
+/// Keys that the user chooses may contain dots, as `docker.io` does. Such a key ends where the rest is a valid path.
 std::optional<Leaf> leaf_of_own_key(std::string_view word, const TalosType* part, std::string_view path) {
   if (part == nullptr) return Leaf{word, true, word == "any"};
   for (std::size_t dot = path.find('.', 1); dot != std::string_view::npos; dot = path.find('.', dot + 1)) {
@@ -49,7 +49,7 @@ std::optional<Leaf> leaf_of_own_key(std::string_view word, const TalosType* part
   return std::nullopt;
 }
 
-/// `path`: what follows the field's name.
+/// `path` is the rest after the field's name.
 std::optional<Leaf> leaf_of(std::string_view word, const TalosType* part, std::string_view path) {
   if (word.starts_with('[')) return leaf_of(word.substr(1, word.size() - 2), part, after_brackets(path));
   if (path.empty()) return Leaf{part == nullptr && !word.starts_with('{') ? word : ""};
@@ -118,7 +118,7 @@ json single_as_written(const Leaf& leaf, const json& value) {
   return text_as_written(word, value.is_string() ? value.get<std::string>() : value.dump());
 }
 
-/// What an absent field of the type is, too.
+/// Whether the value is the type's zero value, which an absent field has too.
 bool is_zero(std::string_view word, const json& value) {
   if (!value.is_string()) return value == false || value == 0;
   const auto& text = value.get_ref<const std::string&>();

@@ -1,4 +1,4 @@
-// Which single values a field of Talos' config takes.
+// Checks a scalar value against the type of a field in Talos' config.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -8,11 +8,11 @@
 
 namespace tbx {
 
-/// `word` as in TalosField, without a * in front. What the field wants instead, such as "a whole number"; empty: it
-/// takes the value. Where nobody can be sure, it does.
+/// Says what the field wants instead of `value`, such as "a whole number". Empty if the value fits, or if tbx can't be
+/// sure. `word` is as in TalosField, without a leading *.
 std::string wanted_instead(std::string_view word, const nlohmann::json& value);
 
-/// The words of `auto|off` and `=create|append`; none: the field takes others, too.
+/// The choices in a word like `auto|off` or `=create|append`. Empty if the field is no enumeration.
 std::vector<std::string> choices_of(std::string_view word);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// Line ends, which differ between the computers of one team.
+// Converts line ends, which differ between the computers of one team.
 #pragma once
 
 #include <string>
@@ -6,10 +6,10 @@
 
 namespace tbx {
 
-/// CR LF, as Git checks text out on Windows, becomes LF: the same text is the same on every computer.
+/// Turns CR LF, which Git checks out on Windows, into LF, so that a text is the same on every computer.
 std::string with_plain_line_ends(std::string text);
 
-/// The inverse. Pre: its line ends are plain.
+/// Turns LF into CR LF. Pre: the text has only LF line ends.
 std::string with_line_ends_of_windows(std::string_view text);
 
 }  // namespace tbx

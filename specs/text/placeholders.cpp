@@ -18,14 +18,14 @@ bool is_in_capitals(std::string_view name) {
   return std::ranges::all_of(name, [](char c) { return is_capital(c) || is_numeral(c) || c == '_'; });
 }
 
-/// `GRAFANA_PASSWORD` and `TOKEN`, but not `PA55W0RD`, which may be one.
+/// True for `GRAFANA_PASSWORD` and `TOKEN`, but not for `PA55W0RD`, which may be a password.
 bool reads_like_a_variable(std::string_view name) {
   const bool has_digit = std::ranges::any_of(name, is_numeral);
   const bool has_parts = name.find('_', 1) != std::string_view::npos;
   return name.size() > 1 && is_variable(name) && is_in_capitals(name) && (has_parts || !has_digit);
 }
 
-/// `${NAME}`, the whole value or in capitals.
+/// Finds a `${NAME}` that is the whole value, or whose name is in capitals.
 std::optional<Placeholder> braced_in(std::string_view value) {
   if (value.find('\n') != std::string_view::npos) return std::nullopt;
   for (std::size_t at = 0; (at = value.find("${", at)) != std::string_view::npos; at += 2) {
@@ -40,7 +40,7 @@ std::optional<Placeholder> braced_in(std::string_view value) {
   return std::nullopt;
 }
 
-/// The name in `$env:NAME` or `${env:NAME}`, as PowerShell writes it; empty: it is none.
+/// The name in PowerShell's `$env:NAME` or `${env:NAME}`. Empty if the value has another form.
 std::string_view variable_of_powershell(std::string_view value) {
   constexpr std::string_view bare = "$env:";
   constexpr std::string_view braced = "${env:";
@@ -53,7 +53,7 @@ std::string_view variable_of_powershell(std::string_view value) {
   return is_variable(name) ? name : "";
 }
 
-/// The name that is the whole value; empty: it is none.
+/// The variable's name if the whole value is one variable, else an empty text.
 std::string_view whole_variable(std::string_view value, bool is_item) {
   if (const std::string_view name = variable_of_powershell(value); !name.empty()) return name;
   std::string_view name;

@@ -1,4 +1,4 @@
-// Variables as other programs fill them in. tbx passes them on as they are, which is worth a warning.
+// Detects variables that other programs would fill in. tbx passes them on unchanged, which is worth a warning.
 #pragma once
 
 #include <optional>
@@ -8,13 +8,14 @@
 namespace tbx {
 
 struct Placeholder {
-  std::string text;  ///< as it is written: `${NAME}`, `$NAME`, `$env:NAME` or `%NAME%`
-  std::string name;  ///< of the variable
+  std::string text;  ///< as written: `${NAME}`, `$NAME`, `$env:NAME` or `%NAME%`
+  std::string name;  ///< the variable's name
 };
 
-/// One that looks as if tbx were to fill it in. Scripts, queries and dashboards are full of their own, and passwords
-/// contain dollar signs: so `${NAME}` counts as the whole value, or in capitals within one line, and the others only
-/// as the whole value. `is_item`: of a list, such as the arguments of a container, where a shell may fill in `$NAME`.
+/// Finds a variable that the user seems to expect tbx to fill in. Scripts, queries and dashboards have their own
+/// variables, and passwords contain dollar signs. So `${NAME}` counts only as the whole value, or in capitals within a
+/// one-line value; the other forms count only as the whole value. `is_item` marks a list item, such as a container's
+/// argument, where a shell may fill in `$NAME`.
 std::optional<Placeholder> placeholder_in(std::string_view value, bool is_item);
 
 }  // namespace tbx

@@ -52,7 +52,7 @@ std::optional<YamlSyntaxError> invisible_further_up(const Source& source, int li
   return {};
 }
 
-/// The code of an escape such as `\ud83d` at this place. 0: there is none.
+/// The code of an escape such as `\ud83d` at this place, or 0 if there is none.
 char32_t unicode_escape(std::string_view text, std::size_t at) {
   constexpr std::size_t digits = 4;
   constexpr int hexadecimal = 16;

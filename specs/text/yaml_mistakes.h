@@ -1,4 +1,4 @@
-// What people did when a text is no YAML.
+// Explains the mistake behind a YAML syntax error.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// `at` and `rule`: where yaml-cpp stopped, and the rule that it names. The cause may stand further up.
+/// `at` is where yaml-cpp stopped, and `rule` is its message. The cause may be further up.
 YamlSyntaxError explain_syntax_error(const Source& source, Position at, const std::string& rule);
 
 }  // namespace tbx
