@@ -1,4 +1,4 @@
-// What it would take to manage a found cluster with tbx: its file, what stands in the way, and the first plan.
+// Works out what tbx needs to manage a found cluster: a cluster file, the obstacles, and the first plan.
 #pragma once
 
 #include <optional>
@@ -14,37 +14,37 @@
 namespace tbx {
 
 struct Adoption {
-  std::string file;                ///< a cluster.yaml that says what runs
-  std::vector<Refusal> obstacles;  ///< each with its way out
-  std::optional<Plan> first_plan;  ///< empty: the file can't be read, and an obstacle says why
+  std::string file;                ///< the text of a cluster.yaml that describes the running cluster
+  std::vector<Refusal> obstacles;  ///< each obstacle says how to remove it
+  std::optional<Plan> first_plan;  ///< empty if `file` does not load; an obstacle then says why
 };
 
-/// Pure, like make_plan. `host`: the look that found the cluster.
+/// A pure function, like make_plan. `host` comes from the look that found the cluster.
 Adoption adoption_of(const FoundCluster& cluster, const HostState& host);
 
-/// What tbx calls the nodes, in the order of `cluster.nodes`. Their VMs keep the names that they have in Hyper-V.
+/// The names that tbx gives the nodes, in the order of `cluster.nodes`. The VMs keep their names in Hyper-V.
 std::vector<std::string> names_by_tbx(const FoundCluster& cluster);
 
-/// The numbers in these names, of the nodes of one role. Each node keeps the one that its VM's name ends in, if it can.
+/// The numbers in the names of one role's nodes. If possible, a node keeps the number at the end of its VM's name.
 std::vector<int> numbers_by_tbx(const FoundCluster& cluster, Role role);
 
 /// Whether tbx could give this name to a node of the cluster.
 bool is_named_like_a_node(const std::string& cluster, const std::string& machine);
 
-/// It begins with `protect: true`, names the versions that run, and holds no secret.
+/// Writes the cluster file. The file begins with `protect: true`, names the running versions, and holds no secret.
 std::string file_of(const FoundCluster& cluster, const SharedSettings& settings = {});
 
-/// Of the file: the network that somebody installed in place of Talos' own, as a patch (null: none), or the remark that
-/// it is Talos' own. Without the patch tbx would have Talos bring Flannel back.
+/// The patch that keeps a pod network which replaced Talos' own, or null if Talos' own runs; the remark then says so in
+/// the file. Without the patch, an apply would make Talos install Flannel again.
 nlohmann::json network_patch(const FoundCluster& cluster);
 std::string network_remark(const FoundCluster& cluster);
-/// Where the control planes disagree, the cluster may have two networks.
+/// Refuses if the control planes name different pod networks, because the cluster may then run two.
 std::optional<Refusal> why_not_keep_network(const FoundCluster& cluster);
 
-/// What can be told without the file.
+/// The obstacles that tbx can find without the cluster file.
 std::vector<Refusal> why_not_adopt(const FoundCluster& cluster, const HostState& host);
 
-/// What a look will find when the cluster is taken over. `wanted`: the file.
+/// Predicts the facts that a look will find after the adoption. `wanted` is the loaded cluster file.
 Observed as_if_adopted(const FoundCluster& cluster, const HostState& host, const ClusterSpec& wanted);
 
 }  // namespace tbx

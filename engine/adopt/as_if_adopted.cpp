@@ -1,4 +1,4 @@
-// The first plan of a found cluster, made by the planner itself from what a look would find after the adoption.
+// Makes the first plan of a found cluster: the usual planner runs on the facts that are expected after the adoption.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -33,7 +33,7 @@ void mark_machine(const FoundCluster& cluster, const FoundNode& node, const Clus
   host.disks.push_back({wanted.name, machine->disk_path, node.disk_gib, machine->id, true, machine->mark});
 }
 
-/// Leaves that Talos' generator fills in for each cluster differ, and mean nothing.
+/// Drops the values that Talos generates anew for each cluster. They always differ, so the difference means nothing.
 void drop_what_each_cluster_has(Role role, FlatConfig& overlay) {
   for (const auto& [path, value] : flatten_config(generated_config(role))) {
     if (value == json_text(generated_for_each_cluster)) overlay.erase(path);
@@ -162,7 +162,7 @@ Adoption adoption_of(const FoundCluster& cluster, const HostState& host) {
   Adoption adoption{file_of(cluster, settings_to_keep(cluster, host)), why_not_adopt(cluster, host), std::nullopt};
   const LoadedSpec loaded = load_cluster_spec(adoption.file, {"cluster.yaml"});
   if (!loaded.spec) {
-    // Mostly an obstacle has told it in better words already.
+    // Usually an obstacle already explains the problem in better words.
     const bool is_told = !adoption.obstacles.empty();
     for (const Problem& problem : loaded.problems) {
       if (!is_told && problem.severity == Problem::error) adoption.obstacles.push_back({"file", problem.message});

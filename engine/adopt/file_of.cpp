@@ -1,4 +1,4 @@
-// The file that says what a found cluster is.
+// Writes the cluster file that describes a found cluster.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -47,7 +47,7 @@ std::string pool_text(const FoundCluster& cluster, Role role, const std::vector<
                      patch_lines(patches, "      "));
 }
 
-/// ", podSubnet: 10.1.0.0/16" where the cluster has another one than Talos gives by itself.
+/// Returns a text such as ", podSubnet: 10.1.0.0/16" if the subnet differs from Talos' default.
 std::string subnet_text(const FoundNode& node, const std::string& path, std::string_view key) {
   const auto running = node.running.find(path);
   const auto generated = node.generated.find(path);

@@ -20,7 +20,7 @@ std::vector<FoundCluster> clusters_of(std::vector<NodeOfCluster> nodes) {
     FoundCluster& cluster = by_name[{each.cluster, each.id}];
     cluster.name = each.cluster;
     cluster.id = each.id;
-    // A VM that was taken over before is told by the node's name.
+    // The host lists an adopted VM under its node's name. Restore the VM's own name.
     Machine& machine = each.node.machine;
     if (!machine.vm_name.empty()) machine.name = std::exchange(machine.vm_name, {});
     cluster.nodes.push_back(std::move(each.node));

@@ -1,4 +1,4 @@
-// Clusters of Talos in VMs that tbx did not make, as far as they tell about themselves.
+// Talos clusters in VMs that tbx did not make, as their nodes describe them.
 #pragma once
 
 #include <cstdint>
@@ -15,38 +15,38 @@
 namespace tbx {
 
 struct FoundNode {
-  Machine machine;      ///< as the host tells it; the mark is empty, or says that the VM was taken over
-  std::string address;  ///< at which its Talos answered
+  Machine machine;      ///< as the host reports it; the mark is empty unless the VM was adopted
+  std::string address;  ///< the address at which Talos answered
   Role role = Role::worker;
-  /// Its host name is what Talos calls it, and so its Node and its member of etcd. The config is in `running`.
+  /// The state of Talos. Its host name is also the name of the Node and of the etcd member. The config is in `running`.
   TalosNode talos;
-  std::string kubernetes_version;                 ///< of its kubelet, with the leading v
-  std::int64_t disk_gib = 0;                      ///< 0: not told
-  bool is_generation_1 = false;                   ///< its VM: Hyper-V's older kind
-  FlatConfig generated;                           ///< what `talosctl gen config` gives for such a node
-  FlatConfig running;                             ///< both without any secret
+  std::string kubernetes_version;  ///< the kubelet's version, with the leading v
+  std::int64_t disk_gib = 0;       ///< 0 if Talos did not report the size
+  bool is_generation_1 = false;    ///< the VM is of Hyper-V's older kind
+  FlatConfig generated;            ///< the output of `talosctl gen config` for such a node, without secrets
+  FlatConfig running;              ///< the node's machine config, without secrets
   std::vector<nlohmann::json> own_settings = {};  ///< see own_settings.h
 };
 
 struct FoundCluster {
-  std::string name;              ///< cluster.clusterName of its machine configs: any text
-  std::string id;                ///< as Mark::cluster_id
-  std::vector<FoundNode> nodes;  ///< control planes first, then by the names of their VMs; not empty
+  std::string name;              ///< cluster.clusterName from the machine configs; may be any text
+  std::string id;                ///< the same ID as Mark::cluster_id
+  std::vector<FoundNode> nodes;  ///< never empty; control planes come first, then sorted by VM name
   EtcdState etcd;
-  KubernetesState kubernetes = {};  ///< only whether its API answered, and all its Nodes
+  KubernetesState kubernetes = {};  ///< holds only the Nodes, and whether the API answered
 };
 
-/// Null: the cluster has no node of this role.
+/// Returns null if the cluster has no node of this role.
 const FoundNode* first_node_of(const FoundCluster& cluster, Role role);
 
-/// Whether its Talos is asked where it belongs: nobody manages it, or it was taken over, perhaps with only a part of
-/// its cluster.
+/// Whether tbx asks this VM's Talos for its cluster. It does if nobody manages the VM, or if the VM was adopted: an
+/// adoption may have covered only a part of the cluster.
 bool may_be_of_scripts(const Machine& machine);
 
-/// Whether all its VMs were taken over already.
+/// Whether tbx has already adopted all VMs of the cluster.
 bool is_taken_over(const FoundCluster& cluster);
 
-/// A VM that did not tell whether it belongs to a cluster.
+/// A VM that did not say which cluster it belongs to, and the reason.
 struct ClosedMachine {
   std::string name;
   std::string reason;
@@ -55,14 +55,14 @@ struct ClosedMachine {
 
 struct FoundClusters {
   std::vector<FoundCluster> clusters;  ///< sorted by name, then ID
-  std::vector<ClosedMachine> closed;   ///< whose Talos port is open; sorted by name
+  std::vector<ClosedMachine> closed;   ///< VMs whose Talos port is open, sorted by name
   ScriptTraces traces = {};
 };
 
-/// VMs without a mark that can't be asked: they are off, or the host knows no address of theirs.
+/// The unmarked VMs that tbx can't ask, because they are off or the host does not know their address.
 std::vector<ClosedMachine> machines_out_of_reach(const HostState& host);
 
-/// Puts each node into its cluster, and all into their order. `cluster` and `id` of a node are those of its config.
+/// A node with the cluster name and ID from its machine config. clusters_of() groups such nodes and sorts them.
 struct NodeOfCluster {
   std::string cluster;
   std::string id;
@@ -70,7 +70,7 @@ struct NodeOfCluster {
 };
 std::vector<FoundCluster> clusters_of(std::vector<NodeOfCluster> nodes);
 
-/// The text at this path of a config; empty where it has none.
+/// The text at this path of a config, or an empty text if there is none.
 std::string config_text(const FlatConfig& config, const std::string& path);
 
 }  // namespace tbx

@@ -18,7 +18,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-/// As PowerShell reads it for exactly this text.
+/// Quotes the text if PowerShell would not read it literally.
 std::string shell_word(const std::string& text) {
   const auto is_plain = [](unsigned char letter) {
     return std::isalnum(letter) != 0 ||
@@ -31,7 +31,7 @@ void add_option(Words& command, const std::string& option, const std::string& va
   if (!value.empty()) command.push_back(option + " " + shell_word(value));
 }
 
-/// Of a control plane that answers for etcd.
+/// The address of a node with a healthy, voting etcd member; failing that, the first node's address.
 std::string address_to_ask(const FoundCluster& cluster) {
   const auto is_healthy = [&](const FoundNode& node) {
     const auto& members = cluster.etcd.members;
@@ -42,7 +42,7 @@ std::string address_to_ask(const FoundCluster& cluster) {
   return node == cluster.nodes.end() ? cluster.nodes.front().address : node->address;
 }
 
-/// "…, but its VM is gone", as far as that is certain.
+/// Appends ", but its VM is gone" to the fact, or a more careful ending if that is not certain.
 std::string with_whereabouts(const std::string& fact, Whereabouts where) {
   return where == Whereabouts::gone
              ? fact + ", but its VM is gone."
@@ -50,7 +50,7 @@ std::string with_whereabouts(const std::string& fact, Whereabouts where) {
 }
 
 void find_members(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host, LeftBehinds& left) {
-  if (!cluster.etcd.has_leader) return;  // Nobody can remove a member then.
+  if (!cluster.etcd.has_leader) return;  // Without a leader, etcd can't remove a member.
   for (const EtcdMember& member : cluster.etcd.members) {
     const Whereabouts where = whereabouts_of(member, cluster, host);
     if (where == Whereabouts::there || where == Whereabouts::unclear) continue;
@@ -78,7 +78,7 @@ void find_nodes(const FoundCluster& cluster, const ScriptTraces& traces, const H
     if (where == Whereabouts::there || where == Whereabouts::unclear) continue;
     Words command{"kubectl"};
     add_option(command, "--kubeconfig", traces.kubeconfig);
-    // The name that talosctl gives it in the user's own kubeconfig.
+    // talosctl gives the context this name in the user's own kubeconfig.
     if (traces.kubeconfig.empty()) add_option(command, "--context", "admin@" + cluster.name);
     add_option(command, "--server", fmt::format("https://{}:{}", address_to_ask(cluster), api_port));
     command.insert(command.end(), {"delete", "node", shell_word(node.name)});
@@ -92,14 +92,14 @@ std::string without_number(std::string name) {
   return lower_case(name);
 }
 
-/// "lab-worker-03" of C:\disks\lab-worker-03.vhdx
+/// Returns "lab-worker-03" for C:\disks\lab-worker-03.vhdx.
 std::string name_of_disk(const std::string& path) {
   const std::string file = path.substr(path.find_last_of("\\/") + 1);
   return file.substr(0, file.rfind('.'));
 }
 
-/// Whether it is called like the cluster's VMs, but none of the host's VMs has its name: that one may be about to take
-/// the disk back.
+/// Whether the disk is named like the cluster's VMs. False if a VM on the host has the disk's name, because that VM may
+/// be about to attach the disk again.
 bool was_of_cluster(const std::string& path, const FoundCluster& cluster, const HostState& host) {
   const std::string name = name_of_disk(path);
   const auto has_its_name = [&](const Machine& machine) { return lower_case(machine.name) == lower_case(name); };
@@ -123,7 +123,8 @@ void find_disks(const FoundCluster& cluster, const ScriptTraces& traces, const H
   }
 }
 
-/// Whether nothing can answer there any more: the Default Switch has moved, and all VMs that may be meant are on it.
+/// Whether the address is dead: the Default Switch has moved to another subnet, and every VM that the address could
+/// mean is on that switch.
 bool is_out_of_reach(const std::string& address, const FoundCluster& cluster, const HostState& host) {
   const auto subnet = parse_ipv4_network(host.switch_subnet);
   const auto place = parse_ipv4_address(address);
@@ -135,8 +136,8 @@ bool is_out_of_reach(const std::string& address, const FoundCluster& cluster, co
          std::ranges::none_of(host.machines, may_serve) && std::ranges::count(host.neighbours, address) == 0;
 }
 
-/// Deletes the lines of scripts with this address, and keeps every other. The encoding is one that both Windows
-/// PowerShell and PowerShell 7 know, and that changes no byte of it.
+/// Builds the command that deletes the scripts' lines for this address and keeps all other lines. Windows PowerShell
+/// and PowerShell 7 both know the encoding Oem, and it changes no byte of the file.
 Words command_without_lines(const std::string& file, const std::string& address) {
   std::string pattern = "^\\s*";
   for (const char letter : address) pattern += letter == '.' ? "\\." : std::string(1, letter);

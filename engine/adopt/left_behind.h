@@ -1,4 +1,5 @@
-// What scripts left of nodes and networks that are gone. tbx shows it, and deletes none of it.
+// Finds what scripts left behind from nodes and networks that are gone. tbx shows these leftovers but never deletes
+// them.
 #pragma once
 
 #include <string>
@@ -9,18 +10,18 @@
 namespace tbx {
 
 struct LeftBehind {
-  std::string what;                  ///< a sentence or two
-  std::vector<std::string> command;  ///< for PowerShell, that removes it: in parts between which a line may end
+  std::string what;                  ///< describes the leftover in a sentence or two
+  std::vector<std::string> command;  ///< the PowerShell command that removes it; lines may break between parts
 };
 
 struct LeftBehinds {
   std::vector<LeftBehind> things;
-  std::vector<std::string> unchecked;  ///< a sentence for each kind that could not be looked for, with the reason
+  std::vector<std::string> unchecked;  ///< one sentence for each search that failed, with the reason
 };
 
-/// Members of etcd and Nodes without a machine, disks that no VM uses, old lines of the hosts file. What may still
-/// serve somebody is left out: a VM that is only off, a disk behind a checkpoint, somebody else's line. Where another
-/// computer could run the machine, `what` says so.
+/// Lists etcd members and Nodes without a VM, unused disks, and old lines of the hosts file. The list omits anything
+/// that may still be in use: a VM that is only off, a disk behind a checkpoint, somebody else's line. If another
+/// computer could be running the machine, `what` says so.
 LeftBehinds left_behind_by_scripts(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host);
 
 }  // namespace tbx

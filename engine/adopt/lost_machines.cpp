@@ -30,7 +30,7 @@ bool is_member(const FoundNode& node, const EtcdState& etcd) {
   return std::ranges::count(etcd.members, node.talos.hostname, &EtcdMember::node) != 0;
 }
 
-/// Whether it may be that of a control plane which is just joining.
+/// Whether this member may belong to a control plane that is just joining.
 bool may_be_joining(const EtcdMember& member, const FoundCluster& cluster) {
   return member.node.empty() && std::ranges::any_of(cluster.nodes, [&](const FoundNode& node) {
            return node.role == Role::control_plane && !is_member(node, cluster.etcd);
@@ -42,13 +42,13 @@ const Machine* machine_of(const KubernetesNode& node, const HostState& host) {
   return node.system_uuid.empty() || machine == host.machines.end() ? nullptr : &*machine;
 }
 
-/// As Kubernetes tells. Its address may be another machine's by now.
+/// Finds the member's VM through its Node. The member's address is no help: another machine may have it by now.
 const Machine* machine_of(const EtcdMember& member, const FoundCluster& cluster, const HostState& host) {
   const KubernetesNode* node = node_of(member, cluster);
   return node == nullptr ? nullptr : machine_of(*node, host);
 }
 
-/// VMs that may belong to the cluster, and did not say so.
+/// The names of the VMs that may belong to the cluster but did not say so.
 std::vector<std::string> silent_machines(const FoundCluster& cluster, const HostState& host) {
   std::vector<std::string> silent;
   for (const Machine& machine : host.machines) {
@@ -60,7 +60,7 @@ std::vector<std::string> silent_machines(const FoundCluster& cluster, const Host
   return silent;
 }
 
-/// `what`: that the cluster takes the VM for. `removal`: the command that ends that.
+/// Explains why the VM is an obstacle. `what` is its role in the cluster, and the command `removal` ends that role.
 std::string about_machine(const Machine& machine, const FoundCluster& cluster, const std::string& what,
                           const std::string& removal) {
   const std::string name = printable(machine.name);
@@ -110,7 +110,7 @@ std::string about_member(const EtcdMember& member, const FoundCluster& cluster, 
                    "If not, remove the member with the command above, then run tbx adopt again";
 }
 
-/// A node that no VM told to be would be left out of the file. Of members of etcd more is known.
+/// Refuses a Node that no VM claims, because the file would omit it. Skips etcd members, which about_member() explains.
 void judge_node(const KubernetesNode& node, const FoundCluster& cluster, const HostState& host,
                 std::vector<Refusal>& refusals) {
   const bool is_told =
@@ -123,7 +123,7 @@ void judge_node(const KubernetesNode& node, const FoundCluster& cluster, const H
     return;
   }
   const bool is_told_by_name = machine->mark.cluster.empty() && is_named_like_a_node(cluster.name, machine->name);
-  if (is_told_by_name) return;  // see judge_silent_machines
+  if (is_told_by_name) return;  // judge_silent_machines() reports this VM
   refusals.push_back(
       {"silent-vm", about_machine(*machine, cluster, what, "kubectl delete node " + printable(node.name))});
 }

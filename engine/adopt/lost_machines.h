@@ -1,5 +1,5 @@
-// Members of etcd and Nodes that no VM told to be: where their machines are, and why they keep tbx from managing the
-// cluster.
+// Handles etcd members and Nodes that no VM claims: finds out where their machines are, and explains why they prevent
+// the adoption.
 #pragma once
 
 #include <vector>
@@ -10,19 +10,20 @@
 namespace tbx {
 
 enum class Whereabouts {
-  there,        ///< it lives, or a VM of this host is it and is only off
-  unclear,      ///< a VM of this host that did not answer may be it
-  not_on_host,  ///< no VM of this host is it, but other computers reach the cluster's network, too
-  gone          ///< no machine is it
+  there,        ///< the node is alive, or its VM is on this host and only off
+  unclear,      ///< the machine may be one of this host's VMs that did not answer
+  not_on_host,  ///< no VM on this host matches, but other computers can also reach the cluster's network
+  gone          ///< the machine no longer exists
 };
 
 Whereabouts whereabouts_of(const KubernetesNode& node, const FoundCluster& cluster, const HostState& host);
 Whereabouts whereabouts_of(const EtcdMember& member, const FoundCluster& cluster, const HostState& host);
 
-/// Windows alone reaches it, so all machines on it are VMs of this host.
+/// Whether all nodes use the Default Switch. Only this host reaches that switch, so every machine on it is a local VM.
 bool is_on_default_switch(const FoundCluster& cluster);
 
-/// Those that are `gone` may go by the command in left_behind.h; the others have to answer first.
+/// Refuses members and Nodes that no VM claims. The user can remove those that are `gone` with the command from
+/// left_behind.h; all others have to answer first.
 std::vector<Refusal> refusals_for_lost_machines(const FoundCluster& cluster, const HostState& host);
 
 }  // namespace tbx

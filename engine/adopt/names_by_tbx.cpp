@@ -1,4 +1,4 @@
-// What tbx calls the nodes of a found cluster, whatever their VMs are called.
+// Chooses tbx's names for the nodes of a found cluster, whatever their VMs are called.
 #include <algorithm>
 #include <set>
 
@@ -16,14 +16,14 @@ std::string name_of(const std::string& cluster, Role role, int number) {
   return fmt::format("{}-{}-{:02}", cluster, role == Role::control_plane ? "cp" : "worker", number);
 }
 
-/// Of worker-02, 2; 0: it ends in no number, or in one that counts something else.
+/// Returns 2 for "worker-02". Returns 0 if the name ends in no number, or in one too long to be a node's number.
 int number_at_end(const std::string& name) {
   const std::string number = name.substr(name.find_last_not_of(digits) + 1);
   constexpr std::size_t most_digits = 3;
   return number.empty() || number.size() > most_digits ? 0 : std::stoi(number);
 }
 
-/// 0: tbx would not call a node so.
+/// The number in a node name of tbx's form, or 0 if the name has another form.
 int number_by_tbx(const std::string& cluster, Role role, const std::string& name) {
   const std::string number = name.substr(name.find_last_not_of(digits) + 1);
   constexpr std::size_t most_digits = 5;

@@ -20,10 +20,10 @@ namespace {
 
 using nlohmann::json;
 
-/// `machine.network.nameservers` is one setting, and so is all of `machine.registries.mirrors`.
+/// A setting is three keys deep: `machine.network.nameservers` is one, and so is all of `machine.registries.mirrors`.
 constexpr int keys_of_a_setting = 3;
 
-/// They hold free text, such as whole files and manifests, in which masking can't recognize a secret.
+/// These keys hold free text, such as whole files and manifests, in which masking can't recognize a secret.
 constexpr std::array<std::string_view, 8> keys_of_free_text = {
     "content", "contents", "configFiles", "env", "environment", "extraManifestHeaders", "inlineManifests", "pods"};
 
@@ -37,7 +37,7 @@ bool may_hold_a_secret(const json& value) {
          (std::ranges::any_of(keys_of_free_text, has_key) || std::ranges::any_of(value, may_hold_a_secret));
 }
 
-/// The patch that leads from `before` to `after`. Null: they are equal, or no patch does.
+/// The patch that turns `before` into `after`. Returns null if they are equal, or if no patch can do that.
 json patch_between(const json& before, const json& after) {
   if (before == after) return {};
   if (after.is_null()) return {{"$patch", "delete"}};
@@ -56,7 +56,7 @@ json patch_between(const json& before, const json& after) {
   return patch;
 }
 
-/// One patch for each setting of `patch`.
+/// Splits `patch` into one patch for each setting.
 std::vector<json> split_into_settings(const json& patch, int keys) {
   if (keys == 0 || !patch.is_object() || patch.contains("$patch")) return {patch};
   std::vector<json> settings;
@@ -81,7 +81,7 @@ std::vector<json> shared_by(Role role, const FoundCluster& cluster, const std::s
   return shared;
 }
 
-/// In quotes, unless YAML is sure to read the word as this text.
+/// Quotes the text unless YAML is sure to read it as a plain string.
 std::string yaml_word(const std::string& text) {
   constexpr std::array<std::string_view, 9> no_texts = {"y", "n", "yes", "no", "on", "off", "true", "false", "null"};
   const auto is_letter = [](unsigned char each) { return std::isalpha(each) != 0; };

@@ -1,4 +1,4 @@
-// Settings that the scripts of a found cluster added to its machine configs, and which of them its file can keep.
+// Finds the settings that scripts added to a cluster's machine configs, and picks those that the cluster file can keep.
 #pragma once
 
 #include <set>
@@ -16,14 +16,14 @@ namespace tbx {
 std::vector<nlohmann::json> own_settings(const std::vector<nlohmann::json>& generated,
                                          const std::vector<nlohmann::json>& running);
 
-/// Patches for a cluster file, by the place where they go.
+/// Patches for a cluster file, grouped by the section that they go into.
 struct SharedSettings {
   std::vector<nlohmann::json> of_all;
   std::vector<nlohmann::json> of_control_planes;
   std::vector<nlohmann::json> of_workers;
 };
 
-/// The own settings that set one of `paths` (see config_paths.h), and that all nodes of a role share.
+/// Picks the nodes' own settings that set one of `paths` (see config_paths.h) and that all nodes of a role share.
 SharedSettings shared_settings(const FoundCluster& cluster, const std::set<std::string>& paths);
 
 /// A patch as YAML on one line, as people write it: `machine: {time: {servers: ["ntp.example.com"]}}`.

@@ -1,4 +1,4 @@
-// The network of the pods of a found cluster: what the file says of it, and when the cluster has not made up its mind.
+// Describes a found cluster's pod network for the cluster file, and detects control planes that disagree about it.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -12,8 +12,8 @@ namespace {
 
 using nlohmann::json;
 
-/// What tells Talos which network to install: `cluster.network.cni` and `cluster.proxy`, but for the image, which
-/// follows the version of Kubernetes.
+/// The settings that tell Talos which network to install: `cluster.network.cni` and `cluster.proxy`. The proxy's image
+/// is left out, because it follows the Kubernetes version.
 FlatConfig network_settings(const FoundNode& node) {
   FlatConfig settings;
   for (const auto& [path, value] : node.running) {

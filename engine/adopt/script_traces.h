@@ -1,4 +1,4 @@
-// Where scripts leave things besides the VMs of their clusters. A look reports them; left_behind.h judges them.
+// The traces that scripts leave outside their clusters' VMs. A look reports them; left_behind.h judges them.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace tbx {
 /// scrossle/talos-k8s-hypv-sandbox, deployments/metallb/deploy.ps1.
 inline constexpr std::string_view hosts_comment_of_scripts = "talos-sandbox-ingress";
 
-/// All names that such lines lead to one address.
+/// The host names that the scripts' lines map to one address.
 struct ScriptHosts {
   std::string address;
   std::vector<std::string> names;  ///< in the file's order
@@ -19,12 +19,12 @@ struct ScriptHosts {
 };
 
 struct ScriptTraces {
-  /// Disk files beside those of the clusters' VMs that no VM, no checkpoint and no other disk there needs; sorted.
+  /// The disk files next to the clusters' disks that no VM, checkpoint or other disk in that folder needs; sorted.
   std::vector<std::string> unused_disks;
-  std::string disks_reason;  ///< why they are not known; empty: they are
+  std::string disks_reason;  ///< why the search for unused disks failed; empty if it worked
   std::vector<ScriptHosts> hosts;
-  std::string hosts_file;  ///< its path
-  // For commands that people copy. Empty: the tool finds its own.
+  std::string hosts_file;  ///< the path of the hosts file
+  // These two paths go into commands that people copy. If a path is empty, the tool uses its default.
   std::string talosconfig;
   std::string kubeconfig;
 };

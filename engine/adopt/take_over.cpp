@@ -13,7 +13,7 @@ namespace tbx {
 
 namespace {
 
-/// Whether the host tells its VMs; what is not known is in the plan otherwise.
+/// Whether the host reported its VMs. If it did not, the plan records the host as unknown.
 bool is_host_known(const Observed& found, PlanBuilder& builder) {
   if (found.host.presence == Presence::present) return true;
   builder.unknown(System::hyperv, found.host.reason);
@@ -81,7 +81,7 @@ Plan make_release_plan(const ClusterSpec& wanted, const Observed& found) {
   if (!is_host_known(found, builder)) return std::move(builder).finish();
   const Ownership& ours = builder.ours();
   Step last;
-  // First those that tbx made: a refusal keeps all others from being given back.
+  // The VMs that tbx made come first, so that their refusal blocks the release of all others.
   for (const bool is_adopted : {false, true}) {
     for (const Machine& machine : found.host.machines) {
       if (!ours.is_ours(machine) || machine.mark.adopted_disk.empty() == is_adopted) continue;

@@ -1,4 +1,5 @@
-// Taking a found cluster over, and giving it back: what is written about its VMs. The cluster itself goes on running.
+// Plans the adoption of a found cluster, and its undoing. Only the records about the VMs change; the cluster keeps
+// running.
 #pragma once
 
 #include <vector>
@@ -9,18 +10,18 @@
 
 namespace tbx {
 
-/// What the VM's notes are to say. `node`: of `wanted`, the file that was written for the cluster.
+/// The mark to write into the VM's notes. `node` belongs to `wanted`, the file that tbx wrote for the cluster.
 Mark mark_after_adoption(const FoundCluster& cluster, const FoundNode& found, const ClusterSpec& wanted,
                          const NodeSpec& node);
 
-/// One for each VM, control planes first. Pre: why_not_adopt has nothing against it.
+/// One op for each VM, control planes first. Pre: why_not_adopt() found no obstacle.
 std::vector<AdoptMachine> adoptions_of(const FoundCluster& cluster, const ClusterSpec& wanted);
 
-/// Those that are left to do, one after the other: whoever is cut off goes on from there. Needs only what the host
-/// reports.
+/// Plans the remaining adoptions one after the other, so that an interrupted run can resume. Needs only the host's
+/// facts.
 Plan make_adoption_plan(const std::vector<AdoptMachine>& adoptions, const ClusterSpec& wanted, const Observed& found);
 
-/// Gives all VMs of the cluster back. Refused as a whole if tbx made one of them. Needs only what the host reports.
+/// Plans to give all VMs back. The whole plan is refused if tbx made one of them. Needs only the host's facts.
 Plan make_release_plan(const ClusterSpec& wanted, const Observed& found);
 
 /// Whether tbx adopt carries out a cluster's first plan by itself: it does if the plan is complete, nothing is refused,

@@ -1,4 +1,4 @@
-// What keeps a found cluster from being managed by tbx, as far as it tells without its file.
+// Finds the obstacles to adopting a cluster that show without a cluster file.
 #include <algorithm>
 #include <functional>
 #include <set>
@@ -27,7 +27,7 @@ const FoundNode* node_called(const FoundCluster& cluster, const std::string& hos
 
 void judge_member(const FoundCluster& cluster, const EtcdMember& member, Obstacles& obstacles) {
   const FoundNode* node = node_called(cluster, member.node);
-  if (node == nullptr) return;  // see refusals_for_lost_machines
+  if (node == nullptr) return;  // refusals_for_lost_machines() reports this member
   if (member.learner) {
     obstacles.push_back(
         {"etcd-member",
@@ -148,7 +148,7 @@ void judge_host(const FoundCluster& cluster, const HostState& host, Obstacles& o
   }
 }
 
-/// Clusters of one name would share a folder for their disks, and a lock.
+/// Two clusters with the same name would share a disk folder and a lock.
 void judge_namesakes(const FoundCluster& cluster, const HostState& host, Obstacles& obstacles) {
   const auto is_of_other = [&](const auto& each) {
     return each.mark.cluster == cluster.name && each.mark.cluster_id != cluster.id;

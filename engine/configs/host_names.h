@@ -1,6 +1,6 @@
-// The names of a node. Talos, etcd and Kubernetes know it by its host name, which differs from tbx's only where scripts
-// made the cluster; so does the name of its VM (Machine::vm_name). Providers translate, so that all else knows one
-// name.
+// Translates between a node's name in tbx and its host name, which Talos, etcd and Kubernetes use. The two differ only
+// in adopted clusters, where the VM's name may differ too (Machine::vm_name). The providers translate, so all other
+// code sees one name.
 #pragma once
 
 #include <map>
@@ -12,16 +12,17 @@ namespace tbx {
 
 class HostNames {
  public:
-  /// By the marks of our machines and disks.
+  /// Reads the host names from the marks of our machines and disks.
   HostNames(const ClusterSpec& wanted, const Observed& found);
 
-  /// What Talos, etcd and Kubernetes call this node.
+  /// The host name of this node.
   std::string of(const std::string& node) const;
-  /// The node that they call so. A name that means no node of ours can't be taken for one of them afterwards.
+  /// The node with this host name. A stranger's host name that equals the name of one of our nodes gets a suffix, so
+  /// that nobody confuses the two.
   std::string node(const std::string& host_name) const;
 
  private:
-  std::map<std::string, std::string> by_node_;  ///< only those that differ
+  std::map<std::string, std::string> by_node_;  ///< both maps hold only names that differ
   std::map<std::string, std::string> by_host_name_;
 };
 

@@ -1,4 +1,4 @@
-// One value that is otherwise than it should be, or than it was.
+// A field whose value differs from the wanted value, or from an earlier one.
 #pragma once
 
 #include <string>

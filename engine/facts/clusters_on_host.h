@@ -1,5 +1,5 @@
-// All clusters of tbx that the host shows, whoever made them. Two folders may each have a `lab`: only their secrets
-// tell whose is whose, and the folder that a mark names is a hint for people.
+// Lists all tbx clusters on the host, whoever made them. Two folders may each have a cluster `lab`. Only the secrets
+// prove which is whose; the folder in a mark is just a hint for people.
 #pragma once
 
 #include <cstdint>
@@ -12,24 +12,24 @@
 
 namespace tbx {
 
-/// Points into the host's state.
+/// One cluster's VMs and disks. The pointers refer to the HostState.
 struct ClusterOnHost {
   std::string name;
-  std::string cluster_id;  ///< two of one name differ in it
-  std::string made_from;   ///< the whole path of its file, by its marks; empty: an earlier tbx made it
-  std::string made_on;     ///< the day of its oldest VM, "2026-11-03"; empty: not known
+  std::string cluster_id;  ///< tells apart two clusters with the same name
+  std::string made_from;   ///< the full path of the cluster file; empty if an older tbx wrote the marks
+  std::string made_on;     ///< the day when the oldest VM was made, "2026-11-03"; empty if unknown
   std::vector<const Machine*> machines;
-  std::vector<const Disk*> disks;  ///< as far as the look was for them: those in the folder of the file's cluster
+  std::vector<const Disk*> disks;  ///< only disks that the look saw: it searches the folder of the file's cluster
 };
 
-/// By name, then by ID.
+/// The clusters are sorted by name, then by ID.
 std::vector<ClusterOnHost> clusters_on_host(const HostState& host);
 std::vector<ClusterOnHost> clusters_named(const HostState& host, std::string_view name);
 
-/// What the marks tell of where they come from, when that is another folder than that of this file; empty else.
+/// The folder that these clusters were made from, if all their marks name another folder than the file's; else empty.
 std::string_view other_folder(const std::vector<ClusterOnHost>& clusters, const ClusterSpec& wanted);
 
-/// `C:\Users\jo\lab` of `C:\Users\jo\lab\cluster.yaml`.
+/// Returns `C:\Users\jo\lab` for `C:\Users\jo\lab\cluster.yaml`.
 std::string_view folder_of(std::string_view file);
 
 }  // namespace tbx

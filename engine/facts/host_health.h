@@ -1,4 +1,4 @@
-// What a host tells of itself before anything is made on it: only for advice. Nothing is planned by it.
+// The facts that a host reports about itself before tbx makes anything on it. They feed advice, never a plan.
 #pragma once
 
 #include <cstdint>
@@ -10,11 +10,11 @@
 
 namespace tbx {
 
-/// What keeps PowerShell from answering at all.
+/// The reason why PowerShell does not answer at all.
 enum class ShellTrouble { none, missing, language_mode, scanner, policy, other };
 BOOST_DESCRIBE_ENUM(ShellTrouble, none, missing, language_mode, scanner, policy, other)
 
-/// What Windows keeps for itself.
+/// The memory that Windows keeps for itself.
 inline constexpr std::int64_t memory_of_windows_mib = 2048;
 
 struct WindowsHealth {
@@ -22,7 +22,7 @@ struct WindowsHealth {
   bool is_server = false;
   std::int64_t memory_mib = 0;
   std::int64_t free_memory_mib = 0;
-  std::string language_mode;  ///< of its PowerShell
+  std::string language_mode;  ///< PowerShell's language mode
   std::string arch;           ///< amd64 or arm64
   bool operator==(const WindowsHealth&) const = default;
 };
@@ -37,10 +37,10 @@ struct ServiceHealth {
 BOOST_DESCRIBE_STRUCT(ServiceHealth, (), (name, state, start))
 
 struct HypervisorHealth {
-  bool is_present = false;     ///< one runs, maybe below this Windows
-  bool is_allowed = true;      ///< by the firmware; known only while none runs
-  std::string machine_driver;  ///< state of the driver that VMs need: Running, Stopped; empty: not known
-  std::string guest_name;      ///< what the Hyper-V host of this Windows calls it; empty: it is no such guest
+  bool is_present = false;     ///< a hypervisor runs; this Windows may itself be its guest
+  bool is_allowed = true;      ///< the firmware allows virtualization; known only while no hypervisor runs
+  std::string machine_driver;  ///< the state of the driver that VMs need: Running, Stopped; empty if unknown
+  std::string guest_name;      ///< this Windows' VM name on an outer Hyper-V host; empty if it is no such guest
   bool operator==(const HypervisorHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(HypervisorHealth, (), (is_present, is_allowed, machine_driver, guest_name))
@@ -48,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(HypervisorHealth, (), (is_present, is_allowed, machine_dri
 struct RightsHealth {
   bool is_administrator = false;
   bool is_hyperv_administrator = false;
-  bool is_new_member = false;  ///< of that group, since the last logon
+  bool is_new_member = false;  ///< the user joined the Hyper-V Administrators after the last logon
   bool operator==(const RightsHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(RightsHealth, (), (is_administrator, is_hyperv_administrator, is_new_member))
@@ -56,9 +56,9 @@ BOOST_DESCRIBE_STRUCT(RightsHealth, (), (is_administrator, is_hyperv_administrat
 /// Windows' "controlled folder access".
 struct ProtectionHealth {
   bool is_on = false;
-  std::string profile;               ///< the user's folder, whose Documents, Desktop and the like are protected
-  std::vector<std::string> folders;  ///< protected besides
-  std::vector<std::string> allowed;  ///< programs
+  std::string profile;               ///< the user's folder; Windows protects its Documents, Desktop and the like
+  std::vector<std::string> folders;  ///< further protected folders
+  std::vector<std::string> allowed;  ///< the programs that may write to protected folders
   bool operator==(const ProtectionHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ProtectionHealth, (), (is_on, profile, folders, allowed))
@@ -69,13 +69,13 @@ struct CardHealth {
   int index = 0;
   std::string status;  ///< Up, Disconnected, Disabled
   bool is_physical = false;
-  std::vector<std::string> addresses;  ///< 192.168.1.20/24
+  std::vector<std::string> addresses;  ///< such as 192.168.1.20/24
   bool operator==(const CardHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(CardHealth, (), (name, id, index, status, is_physical, addresses))
 
 struct RouteHealth {
-  std::string destination;  ///< a CIDR; the way to everywhere is left out
+  std::string destination;  ///< a CIDR; the default route is left out
   int card_index = 0;
   std::string card;
   bool operator==(const RouteHealth&) const = default;
@@ -83,17 +83,17 @@ struct RouteHealth {
 BOOST_DESCRIBE_STRUCT(RouteHealth, (), (destination, card_index, card))
 
 struct ProxyHealth {
-  std::string server;  ///< as Windows has it: host:port, or a list by protocol; empty: none
-  std::string script;  ///< the address of one that chooses a proxy; empty: none
+  std::string server;  ///< in Windows' format: host:port, or a list by protocol; empty if not set
+  std::string script;  ///< the address of a script that chooses the proxy; empty if not set
   bool operator==(const ProxyHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ProxyHealth, (), (server, script))
 
-/// What Hyper-V's own commands say first.
+/// The first answers of Hyper-V's own cmdlets.
 struct HypervHealth {
-  std::string error;  ///< the ID of what they failed with; empty: they work
+  std::string error;  ///< the ID of the cmdlets' error; empty if they work
   int processors = 0;
-  std::string default_folder;  ///< of the host, for virtual disks
+  std::string default_folder;  ///< the host's default folder for virtual disks
   bool operator==(const HypervHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(HypervHealth, (), (error, processors, default_folder))

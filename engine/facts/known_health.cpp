@@ -16,7 +16,7 @@ HostHealth health_of(const HostState& host) {
     health.running.push_back({machine.name, machine.memory_mib, !machine.mark.cluster.empty(), machine.mark.cluster});
     taken_mib += machine.memory_mib;
   }
-  // Nobody told how much is free: what the VMs that run leave, and Windows itself.
+  // The look does not report free memory, so estimate it: the total, less the running VMs and Windows itself.
   WindowsHealth& windows = health.windows.emplace();
   windows.memory_mib = host.memory_mib;
   windows.free_memory_mib = std::max<std::int64_t>(host.memory_mib - taken_mib - memory_of_windows_mib, 0);

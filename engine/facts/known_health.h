@@ -1,4 +1,4 @@
-// What a look at the cluster tells of its host's health: less than the host is asked by `tbx doctor`.
+// Derives the host's health from an ordinary look at the cluster, which learns less than `tbx doctor` does.
 #pragma once
 
 #include "engine/facts/health.h"
@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Where Hyper-V did not answer, only why.
+/// If Hyper-V did not answer, the result holds only the reason.
 HostHealth health_of(const HostState& host);
 
 }  // namespace tbx

@@ -13,7 +13,7 @@ namespace tbx {
 
 inline std::string own_switch_name(std::string_view cluster) { return "tbx-" + std::string(cluster); }
 
-/// By its notes, as is_ours() of a Mark. False where there is none.
+/// Whether the switch's notes name this cluster, like is_ours() for a Mark. False if the switch does not exist.
 inline bool is_ours(const OwnSwitch& own, const ClusterSpec& wanted, const CredentialState& credentials) {
   Mark mark;
   mark.cluster = own.cluster;
@@ -21,20 +21,20 @@ inline bool is_ours(const OwnSwitch& own, const ClusterSpec& wanted, const Crede
   return is_ours(mark, wanted, credentials);
 }
 
-/// Whether its node address is on the cluster's own switch. `AnyMachine`: a Machine, or one of the simulated world.
+/// Whether the VM's node address is on the cluster's own switch. `AnyMachine` is a Machine or a simulated VM.
 template <class AnyMachine>
 bool is_on_own_switch(const AnyMachine& machine) {
   return !machine.mark.own_mac.empty() && !machine.has_own_card_outside;
 }
 
-/// Where the node addresses of a cluster are. Nodes on different switches don't see one another.
+/// The switches that carry a cluster's node addresses. Nodes on different switches can't reach one another.
 struct NodeSides {
   bool any_on_own_switch = false;
-  bool any_outside = false;  ///< on hyperv.switch
+  bool any_outside = false;  ///< a node is on the switch that hyperv.switch names
   bool are_apart() const { return any_on_own_switch && any_outside; }
 };
 
-/// Of its VMs that are whole.
+/// Finds the switches of the cluster's VMs. Half-made VMs don't count.
 inline NodeSides sides_of(const Ownership& ours) {
   NodeSides sides;
   for (const Machine& machine : ours.found().host.machines) {
@@ -44,7 +44,7 @@ inline NodeSides sides_of(const Ownership& ours) {
   return sides;
 }
 
-/// The second address of a node subnet, at which whichever control plane leads serves the API; empty: no such subnet.
+/// The second address of the node subnet, where the leading control plane serves the API. Empty for an invalid subnet.
 inline std::string virtual_address(std::string_view node_subnet) {
   const auto subnet = parse_ipv4_network(node_subnet);
   const auto address = subnet ? nth_address(*subnet, 2) : std::nullopt;
@@ -64,12 +64,12 @@ inline bool is_beside(const HostState& host, const Machine& machine) {
   return is_on_own_switch(machine) && subnet && address && contains(*subnet, *address);
 }
 
-/// For the talosconfig: the node address where the host reaches that, else the one from DHCP. Empty: none is known.
+/// The address for the talosconfig: the node address if the host reaches it, else the DHCP address. Empty if unknown.
 inline const std::string& lasting_address(const HostState& host, const Machine& machine) {
   return is_beside(host, machine) ? machine.mark.node_address : machine.dhcp_address;
 }
 
-/// For the kubeconfig: the virtual address where the host reaches that, else the one of this control plane.
+/// The address for the kubeconfig: the virtual address if the host reaches it, else this control plane's DHCP address.
 inline std::string api_address_for_good(const HostState& host, const Machine& machine) {
   return is_beside(host, machine) ? virtual_address(machine.mark.node_subnet) : machine.dhcp_address;
 }

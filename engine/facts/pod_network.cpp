@@ -18,7 +18,7 @@ bool has_network_of_talos(const ClusterSpec& wanted, const Observed& found) {
     const auto network = talos.config.find("cluster.network.cni.name");
     return network == talos.config.end() || network->second != json_text("none");
   };
-  // A patch may name a network beside an addon's: the pods live on the one that is installed.
+  // A patch may name one network while an addon provides another. The pods use the one that is installed.
   const auto is_network = [](const Release& release) { return release.ours && is_cni_chart(release.chart); };
   return !found.kubernetes.nodes.empty() && std::ranges::any_of(found.talos, begins_one) &&
          std::ranges::none_of(found.helm.releases, is_network);

@@ -1,4 +1,4 @@
-// Which network the pods of a living cluster have.
+// Finds out which pod network a running cluster uses.
 #pragma once
 
 #include "engine/facts/observed.h"
@@ -6,8 +6,8 @@
 
 namespace tbx {
 
-/// Whether the nodes live on a network that is no addon: Flannel, which Talos brings, or one that a patch names. It
-/// stays when the machine config names another: the nodes would have two, which give the same addresses to different
+/// Whether Talos installed the pod network: Flannel, or a network that a patch names. Such a network stays when the
+/// machine config names another. The nodes would then run two networks, which give the same addresses to different
 /// pods.
 bool has_network_of_talos(const ClusterSpec& wanted, const Observed& found);
 

@@ -14,13 +14,13 @@ namespace {
 /// No cluster and no VM can have this name.
 constexpr const char* another_cluster = "(another cluster)";
 
-/// Whether a VM or a folder has such a name as the cluster's nodes have: one of another owner stands in their way.
+/// Whether a VM or folder is named like the cluster's nodes. If somebody else owns it, it may block a node's name.
 bool has_prefix_of_cluster(const std::string& name, const std::string& cluster) {
   return name.starts_with(cluster + "-");
 }
 
-/// What plans need of a VM that is not the cluster's: its name where a node could want it, and the node subnet of
-/// another cluster, which a new cluster has to avoid. Empty: nothing.
+/// Reduces a foreign VM to the facts that plans need: its name if a node could want that name, and its cluster's node
+/// subnet, which a new cluster has to avoid. Empty if plans need nothing.
 std::optional<Machine> known_of_stranger(const Machine& machine, const std::string& cluster) {
   Machine known;
   if (!machine.mark.cluster.empty()) {
@@ -45,7 +45,7 @@ std::vector<Machine> without_strangers(const std::vector<Machine>& machines, con
     }
   }
   std::ranges::sort(kept, {}, [](const Machine& each) { return std::tie(each.name, each.id, each.mark.node_subnet); });
-  kept.erase(std::ranges::unique(kept).begin(), kept.end());  // another cluster is told once
+  kept.erase(std::ranges::unique(kept).begin(), kept.end());  // list each other cluster once
   return kept;
 }
 

@@ -1,4 +1,5 @@
-// What of a look may be seen by everybody who sees the cluster's file: a snapshot may lie in a public repository.
+// Reduces a look to the facts that every reader of the cluster file may see: a snapshot may end up in a public
+// repository.
 #pragma once
 
 #include <string>
@@ -7,8 +8,8 @@
 
 namespace tbx {
 
-/// Without other people's VMs, disks and addresses, and without the machine's paths. A plan made from it has the same
-/// steps; only the addresses that a new cluster or a new address pool gets may be others.
+/// Removes other people's VMs, disks and addresses, and this machine's paths. A plan made from the result has the same
+/// steps; only the addresses of a new cluster or a new address pool may differ.
 Observed shareable(Observed found, const std::string& cluster);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// The value of a field, with its unit. It becomes a text only where it leaves the program.
+// The value of a field, with its unit. A value becomes text only when it leaves the program.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ struct Unset {
   bool operator==(const Unset&) const = default;
 };
 
-/// Of a field that stands for a whole thing, such as a Node or a line of the hosts file.
+/// The value of a field that stands for a whole thing, such as a Node or a line of the hosts file.
 enum class Existence { absent, present };
 
 /// In JSON, a size is a number, and the name of its field ends with the unit: `"memoryMiB": 4096`.
@@ -23,7 +23,7 @@ enum class SizeUnit { mebibytes, gibibytes };
 
 struct Size {
   std::int64_t bytes = 0;
-  SizeUnit unit = SizeUnit::mebibytes;  ///< in JSON
+  SizeUnit unit = SizeUnit::mebibytes;  ///< the unit that JSON uses
   bool operator==(const Size&) const = default;
 };
 
@@ -41,15 +41,15 @@ using Value = std::variant<Unset, Existence, bool, std::int64_t, Size, std::stri
 inline bool is_unset(const Value& value) { return std::holds_alternative<Unset>(value); }
 inline bool is_absent(const Value& value) { return value == Value(Existence::absent); }
 
-/// `json_of` gives the same text back. A size comes back as a number, and an existence as a text.
+/// Parses a value so that `json_of` returns the same text. A stored size is read as a number, an existence as a text.
 Value value_of_json(std::string_view json);
 
 std::string json_of(const Value& value);
 
-/// For people: without quotes where it is a plain word, sizes as in the file, "(none)" for `Unset`.
+/// Formats a value for people: plain words without quotes, sizes as in the file, and "(none)" for `Unset`.
 std::string value_text(const Value& value);
 
-/// The name in JSON of a field that has these values: "memory" becomes "memoryMiB" if they are sizes.
+/// The field's name in JSON, which depends on its values: "memory" becomes "memoryMiB" if they are sizes.
 std::string json_field(std::string_view field, const Value& from, const Value& to);
 
 }  // namespace tbx

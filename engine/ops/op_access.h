@@ -1,4 +1,4 @@
-// The ops of the user's own machine. At the end, one row for each; see op_traits.h.
+// The ops that act on the user's own machine. The table at the end has one row for each; see op_traits.h.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The ops that take over a VM which tbx did not make, and give it back. Nothing but the records about it changes.
+// The ops that take over a VM which tbx did not make, and give it back. Only the records about the VM change.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace tbx {
 
-/// From now on the VM is the node of this mark. What its notes said before is kept for ReleaseMachine.
+/// Makes the VM the node that `mark` names, and keeps the VM's old notes for ReleaseMachine.
 struct AdoptMachine {
   std::string target;
   std::string machine_id;
@@ -19,7 +19,7 @@ struct AdoptMachine {
   std::vector<std::string> steps() const;
   bool operator==(const AdoptMachine&) const = default;
 };
-/// It is nobody's again, with the notes that it had.
+/// Restores the VM's old notes, so that tbx no longer manages it.
 struct ReleaseMachine {
   std::string target;
   std::string machine_id;

@@ -16,20 +16,20 @@ struct DownloadImage {
   std::vector<std::string> steps() const;
   bool operator==(const DownloadImage&) const = default;
 };
-/// The container images that the file's nodes run, on one medium for all of them.
+/// Writes the container images that the file's nodes need to one ISO, which all nodes share.
 struct FetchImages {
   std::string target;
-  std::string image_cache;         ///< its name among the host's images
+  std::string image_cache;         ///< the ISO's name among the host's images
   std::string arch;                ///< amd64 or arm64
   std::string kubernetes_version;  ///< with the leading v
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const FetchImages&) const = default;
 };
-/// Its node has what it needed of the medium.
+/// Ejects the ISO of container images once the node has copied what it needs.
 struct EjectImages {
   std::string target;
-  std::string machine_id;  ///< empty: of the machine that this plan makes
+  std::string machine_id;  ///< empty if this plan creates the VM
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const EjectImages&) const = default;
@@ -53,18 +53,18 @@ struct GrowDisk {
 struct DeleteDisk {
   std::string target;
   std::string path;
-  bool replaces_node = false;  ///< the user asked for this node to be made anew
+  bool replaces_node = false;  ///< the user asked to replace this node
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const DeleteDisk&) const = default;
 };
-/// For a machine that does not come up from a copy of a disk image: a blank disk in its place, and the ISO. It is off
-/// then, and the host remembers it.
+/// Gives a VM that does not boot from a copied disk image a blank disk and the ISO instead. The VM is off afterwards,
+/// and the host remembers that disk images don't boot.
 struct ChangeToIso {
   std::string target;
   std::string machine_id;
   std::string image;
-  std::int64_t size_gib = 0;  ///< of the blank disk
+  std::int64_t size_gib = 0;  ///< the size of the blank disk
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const ChangeToIso&) const = default;

@@ -1,4 +1,4 @@
-// The ops of Helm. At the end, one row for each; see op_traits.h.
+// The ops of Helm. The table at the end has one row for each; see op_traits.h.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace tbx {
 /// Chart, namespace and unmasked values are taken from the ClusterSpec by the release's name.
 struct InstallRelease {
   std::string target;
-  std::string version = {};  ///< of the chart; empty: as the file says
+  std::string version = {};  ///< the chart's version; empty means the version in the file
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const InstallRelease&) const = default;
@@ -23,7 +23,7 @@ struct UpgradeRelease {
   std::vector<std::string> steps() const;
   bool operator==(const UpgradeRelease&) const = default;
 };
-/// Brings a release that a killed helm left pending back to one that can be upgraded.
+/// Repairs a release that a killed helm left pending, so that it can be upgraded again.
 struct UnlockRelease {
   std::string target;
   std::string status;

@@ -1,5 +1,4 @@
-// The ops of Hyper-V for the switch that belongs to one cluster alone, and at the end one row for each; see
-// op_traits.h.
+// The ops of Hyper-V for a cluster's own switch. The table at the end has one row for each; see op_traits.h.
 #pragma once
 
 #include <string>
@@ -16,11 +15,11 @@ struct CreateSwitch {
   std::vector<std::string> steps() const;
   bool operator==(const CreateSwitch&) const = default;
 };
-/// Makes the nodes' addresses there reachable from Windows, for good.
+/// Gives Windows a permanent address on the switch, so that it reaches the node addresses.
 struct SetHostAddress {
   std::string target;
   std::string switch_name;
-  std::string address;  ///< "10.77.5.1"
+  std::string address;  ///< such as "10.77.5.1"
   int prefix_length = 0;
   std::string describe() const;
   std::vector<std::string> steps() const;
@@ -33,22 +32,22 @@ struct DeleteSwitch {
   std::vector<std::string> steps() const;
   bool operator==(const DeleteSwitch&) const = default;
 };
-/// Also while the VM runs. From then on the new card asks DHCP, and the other one keeps the node address.
+/// Adds a second card, even while the VM runs. The new card then uses DHCP, and the old one keeps the node address.
 struct AddNetworkCard {
   std::string target;
   std::string machine_id;
-  std::string mac;          ///< of the new card; lower case, colons
-  std::string switch_name;  ///< of the file
+  std::string mac;          ///< the new card's MAC address, in lower case with colons
+  std::string switch_name;  ///< the switch that the file names
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const AddNetworkCard&) const = default;
 };
-/// The cards with the node addresses of all nodes, one right after the other: in between, the nodes don't see one
-/// another.
+/// Moves the cards with the node addresses to a switch, in quick succession: until all have moved, the nodes can't
+/// reach one another.
 struct ConnectNodes {
   std::string target;       ///< the cluster
-  std::string switch_name;  ///< the cluster's own, or that of the file
-  bool is_own = true;       ///< the first of the two
+  std::string switch_name;  ///< the cluster's own switch, or the one that the file names
+  bool is_own = true;       ///< `switch_name` is the cluster's own switch
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const ConnectNodes&) const = default;

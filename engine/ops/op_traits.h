@@ -1,4 +1,4 @@
-// What is known of a kind of op, whatever it is done to. Each kind has one row, below the structs of its system.
+// The traits that all ops of one kind share. Each kind has one row in a table below the structs of its system.
 #pragma once
 
 #include <algorithm>
@@ -14,23 +14,23 @@ namespace tbx {
 /// What an op's target names.
 enum class About { node, release, cluster };
 
-/// The facts that an op's rules and its effect depend on: with any of them come those of the host. A wait finds out by
-/// itself what it waits for, and needs only the addresses.
+/// The facts that an op's rules and effect depend on. Every `of_` value includes the host's facts. A wait observes its
+/// own goal, so it needs only the addresses.
 enum class Facts { no_facts, of_host, of_talos, of_kubernetes, of_talos_and_kubernetes, of_helm, of_access };
 
-/// What an op may take away, for good or for a while.
+/// What an op may take away, permanently or for a while.
 enum class Risk {
-  harmless,    ///< nothing
-  workload,    ///< what runs in the cluster
-  member,      ///< a node, and with a control plane a member of etcd
-  membership,  ///< nothing, but it concerns etcd's members
-  leaving      ///< a member of etcd, off its list
+  harmless,    ///< takes nothing away
+  workload,    ///< takes away something that runs in the cluster
+  member,      ///< takes away a node, and its etcd member if it is a control plane
+  membership,  ///< takes nothing away, but concerns etcd's members
+  leaving      ///< takes a member off etcd's list
 };
 
-/// Whether a safety rule is asked before it; an op without one destroys nothing and touches nothing of anybody else's.
+/// Whether a safety rule checks the op first. An unguarded op destroys nothing and touches nothing that others own.
 enum class Guard { guarded, unguarded };
 
-/// Under which heading a plan shows it.
+/// The heading under which a plan shows the op.
 enum class Phase {
   image_and_secrets,
   machines,
@@ -47,9 +47,9 @@ enum class Phase {
 enum class Verb { create, change, remove, wait };
 
 struct OpTraits {
-  std::string_view name;     ///< "create-machine": the op in JSON, and the key of spec.deadlines
-  int estimate_seconds = 0;  ///< on a laptop with an SSD: what the schedule and the plan's total count with
-  /// By default. It is several times the estimate, since no laptop is idle; on ARM64, tbx allows three times as long.
+  std::string_view name;     ///< such as "create-machine": the op's name in JSON and its key in spec.deadlines
+  int estimate_seconds = 0;  ///< the time on a laptop with an SSD; the schedule and the plan's total use it
+  /// The default deadline. It is several times the estimate, since no laptop is idle. On ARM64, tbx triples it.
   int deadline_seconds = 0;
   int parallel_limit = 1;  ///< how many of this kind run at once
   About about = About::cluster;
@@ -60,11 +60,11 @@ struct OpTraits {
   Verb verb = Verb::change;
   System system = System::hyperv;
 
-  /// It changes nothing: it waits until something is so.
+  /// Whether the op only waits for a condition and changes nothing.
   constexpr bool is_wait() const { return verb == Verb::wait; }
 };
 
-/// The values of all columns, for the tables.
+/// Lets the tables name the values of all columns without a prefix.
 namespace op_columns {
 using enum About;
 using enum Facts;

@@ -1,19 +1,19 @@
-// What a plan is made for, and what that allows: rules, looks and the loop ask here.
+// The purpose of a plan, and what that purpose allows. The rules, the looks and the apply loop consult it.
 #pragma once
 
 namespace tbx {
 
 enum class Purpose {
-  converge,  ///< what is there becomes what the file says
-  destroy,   ///< everything of the cluster is deleted
-  sleep,     ///< all VMs of the cluster are shut down, and keep their data
-  wake,      ///< they run again as before; what was edited in the file meanwhile is left to an apply
+  converge,  ///< make the cluster match the file
+  destroy,   ///< delete everything that belongs to the cluster
+  sleep,     ///< shut down all VMs of the cluster, and keep their data
+  wake,      ///< start the VMs as they were; edits of the file wait for an apply
 };
 
 struct PurposeTraits {
   bool keeps_running = true;   ///< the cluster goes on working: etcd keeps its quorum
-  bool deletes_all = false;    ///< also what the file wants, and the last of its kind
-  bool needs_secrets = false;  ///< values that the file takes from elsewhere are written into the cluster
+  bool deletes_all = false;    ///< the plan may delete nodes that the file names, even the last one
+  bool needs_secrets = false;  ///< the plan writes values into the cluster that the file takes from elsewhere
 };
 
 constexpr PurposeTraits traits_of(Purpose purpose) {

@@ -1,4 +1,4 @@
-// Gives an op to the function for its kind, among those of one system.
+// Dispatches an op of one system to the function for its kind.
 #pragma once
 
 #include "engine/ops/op.h"
@@ -6,8 +6,8 @@
 
 namespace tbx {
 
-/// Calls `visit` with the op as its own type. It does not compile unless `visit` takes every op of the system.
-/// Pre: the op is one of them.
+/// Calls `visit` with the op as its own type. This compiles only if `visit` takes every op of the system. Pre: the op
+/// belongs to the system.
 template <System system, class Answer, class Visit>
 Answer visit_ops_of(const Op& op, const Visit& visit) {
   return std::visit(

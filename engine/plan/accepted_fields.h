@@ -1,4 +1,4 @@
-// What the file leaves to others in the cluster is no fact to plan from.
+// Hides the differences that the file accepts from the planner.
 #pragma once
 
 #include <vector>
@@ -8,11 +8,11 @@
 
 namespace tbx {
 
-/// Whether the file accepts this difference of the release: a number within its range.
+/// Whether the file accepts this difference in the release. It does if the live number is within the accepted range.
 bool is_accepted(const ClusterSpec& wanted, const std::string& release, const LiveDrift& drift);
 
-/// Takes the differences out of `releases` that the file accepts: numbers within their range. An object that is gone is
-/// never accepted.
+/// Removes the accepted differences from `releases` and returns them. Only numbers within their range are accepted,
+/// never a missing object.
 std::vector<AcceptedDifference> take_accepted(const ClusterSpec& wanted, std::vector<Release>& releases);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// How long each action is going to take; declared in schedule.h.
+// Estimates how long each action will take. schedule.h declares these functions.
 #include <algorithm>
 #include <optional>
 #include <set>
@@ -9,10 +9,10 @@
 namespace tbx {
 namespace {
 
-/// Of a pod on the last node, or an address.
+/// The shortest wait for a release: a pod on the last node, or an address, still needs this long.
 constexpr double least_wait_seconds = 5;
 
-/// When the pods of a release can start: it is installed, and a node is Ready. The others may become so later.
+/// Finds when a release's pods can start: once the release is installed and the first node is Ready.
 class PodsStart {
  public:
   void note(const Op& before, double done_at) {
@@ -36,7 +36,7 @@ bool gives_images(const Action& action) {
   return machine != nullptr && !machine->image_cache.empty();
 }
 
-/// What remains of an estimate without the line, as where images come out of the machine's drive; 0: all of it.
+/// The part of an estimate that is not spent downloading. 0 means that the op's time does not depend on the network.
 struct SecondsWithoutLine {
   double operator()(const DownloadImage&) const { return 2; }
   double operator()(const FetchImages&) const { return 20; }
@@ -52,7 +52,7 @@ bool is_download(const Op& op) {
   return std::holds_alternative<DownloadImage>(op) || std::holds_alternative<FetchImages>(op);
 }
 
-/// The estimates are those for a line of 50 Mbit/s.
+/// Scales an op's estimate, which assumes 50 Mbit/s, to the speed of the host's connection.
 double seconds_on_line(const Op& op, double line_mbit, bool has_images) {
   constexpr double usual_line_mbit = 50;
   const double all = estimate_seconds(op);
@@ -62,8 +62,8 @@ double seconds_on_line(const Op& op, double line_mbit, bool has_images) {
   return without_line + share * (all - without_line);
 }
 
-/// Compressed, as they travel. Of Kubernetes: API server, controller manager, scheduler, etcd, CoreDNS and pause, as
-/// kubelets tell them in their events (1.32); the kubelet itself is a guess.
+/// Compressed download sizes. The control plane's figure covers API server, controller manager, scheduler, etcd,
+/// CoreDNS and pause, as the events of kubelet 1.32 report them. The kubelet's own figure is a guess.
 constexpr int megabytes_of_control_plane = 125;
 constexpr int megabytes_of_kubelet = 75;
 constexpr int megabytes_of_installer = 100;
@@ -86,7 +86,7 @@ class Line {
     on_each_node_ += entry->megabytes_on_each_node;
   }
   int megabytes(bool are_images_at_hand) const {
-    // An addon that comes later is pulled by one node at least.
+    // Even without new machines, at least one node pulls a new addon.
     const int machines = static_cast<int>(machines_.size());
     const int pulled = once_pulled_ + machines * megabytes_of_kubelet + std::max(machines, 1) * on_each_node_;
     return once_ + (are_images_at_hand ? 0 : pulled);
@@ -100,7 +100,7 @@ class Line {
   int once_ = 0;
   int once_pulled_ = 0;
   int on_each_node_ = 0;
-  std::set<std::string> machines_;  ///< that are new, and have no images in their drives
+  std::set<std::string> machines_;  ///< the new machines that have no ISO of container images
 };
 
 }  // namespace

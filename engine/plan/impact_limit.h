@@ -1,4 +1,4 @@
-// How much a plan may disturb: `--at-most restart`, and whatever is applied while nobody looks.
+// Limits how much a plan may disturb, for `--at-most restart` and for unattended applies.
 #pragma once
 
 #include "engine/plan/plan.h"
@@ -7,13 +7,13 @@ namespace tbx {
 
 /// A drain belongs to the restart that follows it, and disturbs no more than that.
 Impact disturbance_of(const Action& action);
-/// Of the step that users notice most.
+/// The disturbance of the plan's most disruptive step.
 Impact disturbance_of(const Plan& plan);
 
-/// The plan as it is, or one that starts nothing: where a step disturbs more, the whole plan waits, since a part of it
-/// could leave the cluster in between. The plan then names each such step as refused, by the rule `at-most`.
+/// Returns the plan unchanged if no step exceeds `at_most`. Otherwise the rule `at-most` refuses each such step and the
+/// whole plan is blocked, since a part of it could leave the cluster half changed.
 Plan limited_to(Plan plan, Impact at_most);
-/// The same for each round of an apply: a later round may find other steps than those that the user agreed to.
+/// Applies the limit to every round of an apply, because a later round may find steps that the user did not agree to.
 Planner always_limited_to(Planner planner, Impact at_most);
 
 }  // namespace tbx

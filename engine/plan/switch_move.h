@@ -1,4 +1,4 @@
-// A living cluster moves from the switch that its file names to a switch of its own, or back.
+// Decides whether a running cluster moves from the switch that its file names to its own switch, or back.
 #pragma once
 
 #include <optional>
@@ -11,19 +11,19 @@
 namespace tbx {
 
 struct SwitchMove {
-  std::optional<ConnectNodes> step;  ///< none: all nodes are where the file wants them
-  Verdict refusal;                   ///< why they stay where they are for now
-  /// Some have moved, and don't see the others. What else is known of such a cluster is worth nothing: only the rest of
-  /// the move is planned.
+  std::optional<ConnectNodes> step;  ///< empty if all nodes are already on the wanted switch
+  Verdict refusal;                   ///< why the nodes can't move yet
+  /// Some nodes have moved and can't reach the others. All other facts about such a cluster are unreliable, so tbx
+  /// plans only the rest of the move.
   bool is_under_way = false;
 
-  /// Whether it comes first in a plan that goes on with the nodes in their new places.
+  /// Whether the plan starts with the move and then continues with the nodes on their new switch.
   bool comes_first() const { return step && !refusal && !is_under_way; }
 };
 
 SwitchMove find_switch_move(const ClusterSpec& wanted, const Observed& found);
 
-/// What will be known once all nodes have moved.
+/// Predicts the facts after all nodes have moved.
 Observed as_if_moved(const ClusterSpec& wanted, const Observed& found);
 
 }  // namespace tbx

@@ -17,7 +17,8 @@ Timeline timeline_of(const Plan& plan, int parallel, const HostTimes& times) {
   constexpr ActionId nothing = ~ActionId{0};
   Schedule schedule(plan, parallel);
   Timeline timeline{std::vector<double>(plan.actions.size(), -1), estimated_seconds(plan, times), {}, 0};
-  std::vector<ActionId> waited_for(plan.actions.size(), nothing);  // whose end let it start: by an order or by room
+  // For each action, the action whose end let it start, as a dependency or by freeing a slot.
+  std::vector<ActionId> waited_for(plan.actions.size(), nothing);
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running;
   ActionId last = nothing;
   while (true) {

@@ -1,4 +1,4 @@
-// When each action of a plan starts if every estimate is right, and which of them decide when the plan ends.
+// Predicts when each action of a plan starts, and which actions decide when the plan ends.
 #pragma once
 
 #include <vector>
@@ -9,17 +9,16 @@
 namespace tbx {
 
 struct Timeline {
-  std::vector<double> starts;   ///< by action, in seconds from the beginning; -1: blocked, so it never starts
-  std::vector<double> seconds;  ///< by action: how long it takes
-  std::vector<ActionId>
-      chain;  ///< first to last; each begins as the one before it ends: shorter ones end the plan sooner
+  std::vector<double> starts;   ///< each action's start in seconds; -1 if it is blocked and never starts
+  std::vector<double> seconds;  ///< each action's duration
+  std::vector<ActionId> chain;  ///< the critical path, in order: each action starts when the one before it ends
   double total_seconds = 0;
 
   bool starts_at_all(ActionId action) const { return starts[action] >= 0; }
   double end_of(ActionId action) const { return starts[action] + seconds[action]; }
 };
 
-/// `parallel`: as for Schedule.
+/// `parallel` means the same as in Schedule.
 Timeline timeline_of(const Plan& plan, int parallel = 0, const HostTimes& times = {});
 
 }  // namespace tbx

@@ -1,5 +1,4 @@
-// What a safety rule is asked about, and what it has to say: what it checked and found in order, and what it objects
-// to.
+// The question that a safety rule gets, and its answer: the checks that passed, and the refusal if there is one.
 #pragma once
 
 #include <map>
@@ -13,12 +12,12 @@
 namespace tbx {
 
 struct Refusal {
-  std::string rule;    ///< one of rule_names(): "etcd-quorum"
+  std::string rule;    ///< one of rule_names(), such as "etcd-quorum"
   std::string reason;  ///< the facts, and what to do
   bool operator==(const Refusal&) const = default;
 };
 
-/// A rule that was asked and has nothing against it.
+/// A rule that checked the op and did not object.
 struct PassedRule {
   std::string rule;
   std::string facts;  ///< the facts that decided it, with the numbers
@@ -26,15 +25,15 @@ struct PassedRule {
 };
 
 struct Judgement {
-  std::vector<PassedRule> passed;  ///< in the order in which they were asked
-  std::optional<Refusal> refusal;  ///< the first that objects; nothing is asked after it
+  std::vector<PassedRule> passed;  ///< in the order in which the rules ran
+  std::optional<Refusal> refusal;  ///< the first objection; no rule runs after it
   bool operator==(const Judgement&) const = default;
 };
 
-/// Where the rules write down what they found in order; null while planning, where nobody reads it.
+/// The list in which the rules record passed checks. It is null during planning, when nobody reads it.
 using PassedRules = std::vector<PassedRule>*;
 
-/// `facts` makes the text, and is called only when somebody reads it.
+/// Records a passed check. `facts` builds the text, and is called only if `passed` is not null.
 template <class Facts>
 void note_passed(PassedRules passed, const char* rule, const Facts& facts) {
   if (passed != nullptr) {
@@ -42,7 +41,7 @@ void note_passed(PassedRules passed, const char* rule, const Facts& facts) {
   }
 }
 
-/// Releases of Talos by node, with the leading v.
+/// The Talos version of each node, with the leading v.
 using TalosReleases = std::map<std::string, std::string>;
 
 struct Asked {
@@ -50,8 +49,8 @@ struct Asked {
   const Observed& found;
   const Ownership& ours;
   Purpose purpose;
-  const EtcdState& etcd;                         ///< as it is, or as it will be when a planned step starts
-  const TalosReleases* talos_by_then = nullptr;  ///< what the nodes run when a planned step starts; null: as it is
+  const EtcdState& etcd;                         ///< etcd now, or as it will be when a planned step starts
+  const TalosReleases* talos_by_then = nullptr;  ///< the versions when a planned step starts; null means as now
   PassedRules passed = nullptr;
 };
 

@@ -61,7 +61,7 @@ struct KnownVoters {
   int count = 0;
   std::vector<std::string> gone;
   std::vector<std::string> off;
-  std::vector<std::string> without_data;  ///< they run, but are not members yet
+  std::vector<std::string> without_data;  ///< these control planes run, but are not members yet
   int running() const { return count - static_cast<int>(gone.size() + off.size() + without_data.size()); }
   bool may_elect() const { return running() >= quorum_of(count); }
 };

@@ -1,4 +1,4 @@
-// What to say about an etcd that has lost its quorum, which tbx can't repair by itself.
+// Explains an etcd that has lost its quorum, which tbx can't repair by itself.
 #pragma once
 
 #include <string>
@@ -8,21 +8,22 @@
 
 namespace tbx {
 
-/// "has lost its quorum: 1 of 3 known control planes runs, and electing a leader needs 2; off: lab-cp-02, lab-cp-03".
+/// The facts as a phrase, such as "has lost its quorum: 1 of 3 known control planes runs, and electing a leader needs
+/// 2; off: lab-cp-02, lab-cp-03".
 std::string lost_quorum_facts(const Asked& asked);
 
-/// Whether enough control planes run: an etcd that starts, or has slow disks, has no leader for a moment.
+/// Whether enough control planes run to elect a leader. An etcd that is starting or has slow disks briefly has none.
 bool may_elect_a_leader(const Asked& asked);
 
-/// The same as a sentence, with what to do.
+/// The facts of lost_quorum_facts() as a sentence, followed by advice.
 std::string lost_quorum_text(const Asked& asked);
 
-/// With network.nodeSubnet none: why the members can't find one another any more, and what to do.
+/// Explains why the members lost one another when network.nodeSubnet is none, and gives advice.
 std::string moved_addresses_text(const Asked& asked);
 
 /// A control plane that still has etcd's data.
 struct Survivor {
-  std::string node;     ///< empty: there is none
+  std::string node;     ///< empty if no control plane has the data
   std::string address;  ///< for talosctl's -n
 };
 
@@ -30,7 +31,7 @@ struct Survivor {
 /// Source: Talos docs, "Disaster Recovery".
 std::string recovery_advice(const ClusterSpec& wanted, const Survivor& survivor = {});
 
-/// The beginning of a talosctl command for one node of this cluster, to copy: "talosctl --talosconfig … -n ADDRESS".
+/// The start of a talosctl command for one node, for the user to copy: "talosctl --talosconfig … -n ADDRESS".
 std::string talosctl_for(const ClusterSpec& wanted, std::string_view address = "ADDRESS");
 
 }  // namespace tbx

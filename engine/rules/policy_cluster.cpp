@@ -1,4 +1,4 @@
-// Which rules are asked about a step that changes Kubernetes, Helm releases or files on the user's own machine.
+// Chooses the rules that check a step which changes Kubernetes, Helm releases or files on the user's own machine.
 #include <algorithm>
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// Which rules are asked about a step that changes the host.
+// Chooses the rules that check a step which changes the host.
 #include <algorithm>
 
 #include <fmt/format.h>

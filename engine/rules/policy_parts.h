@@ -1,4 +1,4 @@
-// Which rules each op of a system is asked about. policy.h is for those who ask.
+// The checks for the ops of each system, which policy.cpp combines. Other code includes policy.h.
 #pragma once
 
 #include "engine/ops/op.h"
@@ -6,14 +6,14 @@
 
 namespace tbx {
 
-// Pre: the op is one of the system's.
+// Pre: the op belongs to the system that the function names.
 Verdict check_hyperv_op(const Asked& asked, const Op& op);
 Verdict check_talos_op(const Asked& asked, const Op& op);
 Verdict check_kubernetes_op(const Asked& asked, const Op& op);
 Verdict check_helm_op(const Asked& asked, const Op& op);
 Verdict check_access_op(const Asked& asked, const Op& op);
 
-/// An op whose row says that it is guarded does not compile without a rule of its own.
+/// Only unguarded ops get this default, so a guarded op without a rule of its own does not compile.
 template <class Kind>
   requires(traits_of<Kind>().guard == Guard::unguarded)
 Verdict check(const Asked&, const Kind&) {

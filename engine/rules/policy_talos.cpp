@@ -1,4 +1,4 @@
-// Which rules are asked about a step that changes Talos or etcd.
+// Chooses the rules that check a step which changes Talos or etcd.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -70,8 +70,8 @@ Verdict why_not_install(const Asked& asked, const std::string& node) {
   return verdict;
 }
 
-/// Talos installs the network that a control plane's machine config names, Flannel where it names none, and removes
-/// none. So a living cluster keeps its own: two networks give the same addresses to different pods.
+/// Talos installs the network that a control plane's machine config names (Flannel by default), and never removes one.
+/// So a running cluster must keep its network: two networks would give the same addresses to different pods.
 Verdict why_not_bring_network(const Asked& asked, const ApplyConfig& op) {
   constexpr const char* path = "cluster.network.cni.name";
   const TalosNode* talos = talos_node(asked.found, op.target);

@@ -1,4 +1,5 @@
-// Whether all nodes may be shut down for a while, or cut off from one another; declared in membership_rules.h.
+// Decides whether all nodes may be shut down, or briefly cut off from one another. membership_rules.h declares these
+// rules.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -13,7 +14,7 @@ namespace tbx {
 
 namespace {
 
-/// What Talos is in the middle of, and would lose; empty: nothing.
+/// Describes the work that a shutdown would interrupt in this stage. Empty if there is none.
 std::string_view unfinished_work(TalosStage stage) {
   switch (stage) {
     case TalosStage::installing:
@@ -27,7 +28,7 @@ std::string_view unfinished_work(TalosStage stage) {
   }
 }
 
-/// A node that is off is in the middle of nothing.
+/// Refuses if the node may be in the middle of a change. A node that is off never is.
 Verdict is_in_no_change(const Asked& asked, const Machine& machine) {
   const TalosNode* talos = talos_node(asked.found, machine.name);
   if (machine.power != Power::running) {
@@ -82,8 +83,8 @@ Verdict members_find_one_another(const Asked& asked) {
                   asked.etcd.members.size())};
 }
 
-/// Only Cilium follows when the node addresses come to another network card. What the others do has not been tried. The
-/// pods of a single node reach one another without a network between nodes.
+/// Only Cilium is known to keep working when the node addresses move to another card; other networks are untested. A
+/// single node is safe, because its pods need no network between nodes.
 Verdict pods_follow(const Asked& asked, const ConnectNodes& op) {
   const auto is_ours = [&](const Machine& machine) { return asked.ours.is_ours(machine); };
   if (asked.wanted.nodes.size() == 1 && std::ranges::count_if(asked.found.host.machines, is_ours) == 1) {
@@ -129,7 +130,7 @@ Verdict can_be_reached_there(const Asked& asked, const ConnectNodes& op) {
                              op.switch_name)};
 }
 
-/// While the nodes move, etcd has no leader for some seconds: nothing else may be amiss then.
+/// etcd has no leader for some seconds while the nodes move, so everything else must be healthy first.
 Verdict all_are_at_rest(const Asked& asked, const ConnectNodes& op) {
   const auto wait_for = [&](const std::string& what) {
     return Refusal{"unfinished-change", fmt::format("{}, and the nodes can move to the switch {} only while all nodes "
@@ -139,7 +140,7 @@ Verdict all_are_at_rest(const Asked& asked, const ConnectNodes& op) {
   for (const Machine& machine : asked.found.host.machines) {
     if (!asked.ours.is_ours(machine)) continue;
     const TalosNode* talos = talos_node(asked.found, machine.name);
-    // One that the file no longer names may not be asked any more.
+    // The look may skip the Talos of a node that the file no longer names.
     const bool is_asked = wanted_node(asked.wanted, machine.name) != nullptr;
     const bool runs = talos != nullptr && talos->presence == Presence::present && talos->stage == TalosStage::running;
     if (machine.power != Power::running || (is_asked && !runs)) {
@@ -160,12 +161,12 @@ Verdict all_are_at_rest(const Asked& asked, const ConnectNodes& op) {
 
 bool hides_its_members(const Asked& asked) {
   const EtcdPhase phase = etcd_phase(asked.ours);
-  // Without quorum, as after a start that was cut off, nobody can join it.
+  // Nobody can join an etcd without a quorum, such as after an interrupted start.
   return (phase == EtcdPhase::asleep || phase == EtcdPhase::unknown) && may_elect_a_leader(asked);
 }
 
 Verdict why_not_sleep(const Asked& asked) {
-  // The wish stands already: whoever was cut off goes on.
+  // The cluster is already marked as asleep, so an interrupted stop may continue.
   if (is_asleep(asked.ours)) {
     return std::nullopt;
   }
@@ -185,7 +186,7 @@ Verdict why_not_connect_nodes(const Asked& asked, const ConnectNodes& op) {
   if (auto verdict = host_must_be_known(asked)) {
     return verdict;
   }
-  // Whoever was cut off goes on: until all are on one switch, the nodes don't see one another.
+  // An interrupted move must continue: the nodes can't reach one another until all are on one switch.
   if (sides_of(asked.ours).are_apart()) {
     return std::nullopt;
   }

@@ -65,7 +65,7 @@ BOOST_DESCRIBE_STRUCT(JournalLine, (),
                        blocked, refused, unknown, steps, action, attempt, deadline_s, duration_s, what, error, delay_s,
                        rule, reason, because, times, exit_code, text))
 
-/// A look or a plan for a large cluster takes minutes, and tells nothing meanwhile.
+/// A look or a plan for a large cluster takes minutes, and writes no event meanwhile.
 constexpr double longest_look_seconds = 15 * 60;
 
 class Reader {
@@ -156,8 +156,8 @@ class Reader {
 
   std::optional<RunRecord> run_;
   double origin_ = 0;                          ///< the time of the first event: a runner may be older than the run
-  std::map<std::string, std::size_t> places_;  ///< of the last round's steps
-  std::map<std::string, double> deadlines_;    ///< of what runs
+  std::map<std::string, std::size_t> places_;  ///< the index in `steps` of each step of the last round
+  std::map<std::string, double> deadlines_;    ///< the deadline of each running step
 };
 
 }  // namespace
@@ -182,8 +182,8 @@ std::optional<RunRecord> run_record_from(std::string_view journal) {
       JournalLine line;
       from_json_value(parse_quickly(journal.substr(0, end), {}), line);
       reader.read(std::move(line));
-    } catch (const nlohmann::json::parse_error&) {  // NOLINT(bugprone-empty-catch): the next line may be whole
-    } catch (const ShapeError&) {                   // NOLINT(bugprone-empty-catch): what a later tbx tells
+    } catch (const nlohmann::json::parse_error&) {  // NOLINT(bugprone-empty-catch): skip a line that was cut off
+    } catch (const ShapeError&) {                   // NOLINT(bugprone-empty-catch): ignore events from a newer tbx
     }
     journal.remove_prefix(end + 1);
   }

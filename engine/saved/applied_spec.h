@@ -1,5 +1,5 @@
-// The cluster's file as tbx applied it last. With it, `tbx drift` tells what somebody changed in the cluster from what
-// somebody wrote into the file since.
+// Stores the cluster file as tbx last applied it. `tbx drift` uses it to tell changes in the cluster from later edits
+// of the file.
 #pragma once
 
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace tbx {
 
-/// `spec`: masked.
+/// Pre: the secrets in `spec` are masked.
 std::string applied_spec_to_json(const ClusterSpec& spec);
 
-/// The error says what is wrong with the text; `file` names it.
+/// The error says what is wrong with the text, and names `file`.
 Result<ClusterSpec> applied_spec_from_json(std::string_view text, std::string_view file);
 
 }  // namespace tbx

@@ -9,7 +9,7 @@
 namespace tbx {
 namespace {
 
-/// Another look may have found out less: what is unknown now is not gone.
+/// Clears the parts that either look does not know. One look may have learned less, and unknown does not mean gone.
 void forget_unknown(Observed& facts, const Observed& before, const Observed& now) {
   const auto forget = [](auto& part, Presence one, Presence other) {
     if (one == Presence::unknown || other == Presence::unknown) part = {};
@@ -17,7 +17,7 @@ void forget_unknown(Observed& facts, const Observed& before, const Observed& now
   forget(facts.host, before.host.presence, now.host.presence);
   forget(facts.talos, before.talos_presence, now.talos_presence);
   facts.talos_presence = Presence::unknown;
-  // Of a machine that is off, its power is told already, and one that starts does not say yet what it runs.
+  // Skip nodes that report no version: the power state already covers a VM that is off, and a booting VM can't say yet.
   const auto tells = [](const Observed& look, const std::string& node) {
     const TalosNode* talos = talos_node(look, node);
     return talos != nullptr && talos->presence == Presence::present && !talos->version.empty();
@@ -42,7 +42,7 @@ HostState lasting(const HostState& host, const Ownership& ours) {
   return kept;
 }
 
-/// Without addresses, and what changes with each restart.
+/// Returns the facts without addresses and other values that change with each restart.
 Observed lasting(const ClusterSpec& wanted, const Observed& found) {
   Observed kept = found;
   kept.host = lasting(found.host, Ownership(wanted, found));
@@ -63,7 +63,7 @@ Observed lasting(const ClusterSpec& wanted, const Observed& found) {
   return without_machine_paths(std::move(kept));
 }
 
-/// Only what each thing is, and what it runs.
+/// Reduces the facts to the identity of each thing and the version that it runs.
 Observed things_in(const Observed& found) {
   Observed things;
   for (const Machine& machine : found.host.machines) {

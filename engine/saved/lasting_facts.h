@@ -1,5 +1,5 @@
-// Which facts a saved plan still rests on when it is applied: not the addresses, which are others after each restart of
-// the host, nor what is not the cluster's.
+// Compares the facts that a saved plan depends on. It ignores addresses, which change with each restart of the host,
+// and everything outside the cluster.
 #pragma once
 
 #include <vector>
@@ -10,11 +10,12 @@
 
 namespace tbx {
 
-/// Which VMs, members of etcd and nodes the cluster has, and which Talos and Kubernetes they run. A plan was reviewed
-/// for these, so it is void once one of them is another. What a system does not tell now is left out.
+/// Lists changes in the cluster's VMs, etcd members and Nodes, and in their Talos and Kubernetes versions. Any such
+/// change voids a plan that somebody reviewed. Systems that don't answer now are left out.
 std::vector<Change> moved_things(const ClusterSpec& wanted, const Observed& before, const Observed& now);
 
-/// Everything of the cluster that does not change by itself. It tells people why the same file leads to other steps.
+/// Lists changes in all facts of the cluster that don't change by themselves. They explain why the same file now leads
+/// to other steps.
 std::vector<Change> moved_facts(const ClusterSpec& wanted, const Observed& before, const Observed& now);
 
 }  // namespace tbx

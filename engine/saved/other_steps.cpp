@@ -12,11 +12,11 @@
 namespace tbx {
 namespace {
 
-/// It harms nothing, and whether it is needed changes with each restart of the host.
 template <class Kind>
 bool is_kind(const Op& op) {
   return std::holds_alternative<Kind>(op);
 }
+/// Whether the op is harmless, and the need for it changes with each restart of the host.
 bool is_passing(const Op& op) {
   return traits_of(op).is_wait() || is_kind<DownloadImage>(op) || is_kind<WriteTalosconfig>(op) ||
          is_kind<WriteKubeconfig>(op) || is_kind<ApplyAddressPool>(op) || is_kind<WriteHosts>(op);
@@ -47,7 +47,7 @@ bool is_same_change(const Change& left, const Change& right) {
   return left.field == right.field && is_same_value(left.from, right.from) && is_same_value(left.to, right.to);
 }
 
-/// Empty: they do the same.
+/// Says how the two steps differ. Empty if they do the same.
 std::string difference(const LastingStep& saved, const LastingStep& now) {
   if (saved.action->impact != now.action->impact) {
     return fmt::format("would now have a different impact: {} instead of {}", enum_name(now.action->impact),

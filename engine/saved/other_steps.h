@@ -1,4 +1,4 @@
-// Whether a plan that somebody has read is still the plan.
+// Checks whether a saved plan still matches the plan that tbx would make now.
 #pragma once
 
 #include <string>
@@ -9,13 +9,13 @@
 namespace tbx {
 
 struct OtherStep {
-  std::string id;   ///< as id_of() says
-  std::string how;  ///< "is not in the saved plan: VM lab-worker-02 is off"
+  std::string id;   ///< the step's ID, from id_of()
+  std::string how;  ///< such as "is not in the saved plan: VM lab-worker-02 is off"
   bool operator==(const OtherStep&) const = default;
 };
 
-/// What would now be done otherwise than `saved` says, sorted by ID. Not compared: secrets that either does not know,
-/// waits, downloads, and the steps that only write down the addresses that the host has given out since.
+/// Lists the steps in which `now` differs from `saved`, sorted by ID. It ignores secrets that either plan does not
+/// know, waits, downloads, and steps that only record the addresses which the host has given out since.
 std::vector<OtherStep> other_steps(const Plan& saved, const Plan& now);
 
 }  // namespace tbx

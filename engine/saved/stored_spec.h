@@ -1,5 +1,5 @@
-// A completed spec inside a file, with the versions that the cluster's file leaves open. Those are no part of its
-// digest.
+// Stores a completed spec in a file, together with the versions that the cluster file leaves open. Those versions are
+// not part of the spec's digest.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -12,7 +12,7 @@ namespace tbx {
 
 nlohmann::ordered_json stored_spec(const ClusterSpec& spec);
 
-/// The inverse. The error says what is wrong with it.
+/// The inverse of stored_spec(). The error says what is wrong with `stored`.
 tl::expected<ClusterSpec, std::string> read_stored_spec(const nlohmann::json& stored);
 
 }  // namespace tbx

@@ -1,5 +1,5 @@
-// The image cache: a medium with container images in the drives of new nodes. How it is named, switched on, and
-// ejected.
+// Plans the image cache, an ISO of container images in the drives of new nodes: names it, switches it on, and ejects
+// it.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -23,7 +23,7 @@ std::string kubernetes_of(const ClusterSpec& wanted, const Foundation& base) {
 
 std::string beginning_of_name(const ClusterSpec& wanted) { return fmt::format("images-{}-", wanted.name); }
 
-/// A name that follows from everything that decides which images are needed. Secrets don't, so they are left out.
+/// Derives the ISO's name from everything that decides which images are needed. Secrets don't, so they are masked.
 std::string name_for_this_file(const Planning& planning, const Foundation& base) {
   const ClusterSpec& wanted = planning.wanted;
   std::string wishes = fmt::format("{} {} {}", base.talos_version, kubernetes_of(wanted, base), arch_of(planning));

@@ -10,8 +10,8 @@ namespace tbx {
 
 namespace {
 
-/// A VM of this cluster that has run from a fresh copy of the disk image for minutes without an address. Null: none
-/// has, or another VM started from such a copy, so the image works.
+/// Finds a VM of this cluster that has run from a fresh copy of the disk image for minutes without getting an address.
+/// Returns null if there is none, or if it is already known whether disk images boot on this host.
 const Machine* silent_copy(const Planning& planning) {
   if (planning.found.host.disk_images_start != Presence::unknown) {
     return nullptr;
@@ -42,7 +42,7 @@ std::string disk_image_name(const Planning& planning, const Foundation& base) {
   return iso_name(planning, base) + ".vhdx";
 }
 
-/// Not for a schematic, because Talos' makers publish checksums only for their own images.
+/// A schematic always uses the ISO, because Talos' makers publish checksums only for their own images.
 bool copies_disk_images(const Planning& planning) {
   const ClusterSpec& wanted = planning.wanted;
   return !wanted.starts_from_iso && wanted.schematic.empty() &&

@@ -1,4 +1,4 @@
-// All VMs of a cluster go off for a while: first the workers with their pods, then the control planes.
+// Plans `tbx stop`, which shuts down all VMs of a cluster: first the workers with their pods, then the control planes.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -10,11 +10,10 @@ namespace tbx {
 
 namespace {
 
-/// A saved one takes no memory, and would have to be resumed to be shut down.
+/// A saved VM takes no memory, and would have to be resumed before it could shut down.
 bool takes_memory(const Machine& machine) { return machine.power != Power::off && machine.power != Power::saved; }
 
-/// What the rule has to know and a node can't tell yet, since it is starting, is waited for. False: there is no such
-/// node.
+/// Waits for nodes that are still starting, because the rule needs their answers. Returns false if there are none.
 bool await_answers(PlanBuilder& builder) {
   const Ownership& ours = builder.ours();
   const bool is_etcd_hidden = hides_its_members(builder.question(ours.found().etcd));
@@ -39,7 +38,7 @@ bool await_answers(PlanBuilder& builder) {
 Step mark_asleep(PlanBuilder& builder) {
   const Ownership& ours = builder.ours();
   const std::string& cluster = ours.wanted().name;
-  // One that was made only half has no notes to write into.
+  // A half-made VM has no notes to write into.
   const bool is_marked = std::ranges::none_of(ours.found().host.machines, [&](const Machine& machine) {
     return ours.is_ours(machine) && !machine.mark.bios_guid.empty() && !machine.mark.is_asleep;
   });

@@ -1,5 +1,5 @@
-// A cluster that was asleep works again as before: its VMs run, and what leads to them fits the host's network. Nothing
-// here follows an edit of the file.
+// Plans `tbx start`, which wakes a stopped cluster: it starts the VMs, and fits the access to them to the host's
+// network. It never applies edits of the file.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -71,7 +71,7 @@ class Waking {
     }
   }
 
-  /// A VM that is gone is made anew only around its disk, and only where nothing has to be fetched for that.
+  /// Whether a start recreates a missing VM. It does only if the VM's disk survives and no download is needed.
   bool comes_back(const CreateMachine& creation) const {
     const Disk* disk = planning_.ours.disk(creation.target);
     const bool has_disk = disk != nullptr && disk->was_booted && planning_.ours.is_ours(*disk);
@@ -81,8 +81,8 @@ class Waking {
            });
   }
 
-  /// All VMs of the cluster, whether the file still names them or not. Those without a disk are an apply's business. A
-  /// VM that was made only half, since a start was killed, is completed.
+  /// Collects all VMs of the cluster, even those that the file no longer names. VMs without a disk are left to an
+  /// apply. A VM that a killed start left half-made is completed.
   void gather_nodes() {
     for (const Machine& machine : found_.host.machines) {
       const bool is_whole =
@@ -113,7 +113,7 @@ class Waking {
     }
   }
 
-  /// For good, or until it has elected a leader: as long as nobody knows, the plan is not complete.
+  /// Refuses to go on if etcd has lost its quorum. While etcd may still elect a leader, the plan is also incomplete.
   void refuse_lost_quorum() {
     const auto refused = std::ranges::find_if(apply_.refused, [](const Refused& each) {
       return std::holds_alternative<AwaitApi>(each.op) && each.rule == "etcd-quorum";
@@ -127,7 +127,7 @@ class Waking {
     }
   }
 
-  /// Workers after the control planes, which they ask for their pods.
+  /// Workers start after the control planes, which they ask for their pods.
   void start(NodePlan& node) {
     const std::string& name = node.spec->name;
     if (node.machine != nullptr && node.machine->power == Power::running) {
@@ -147,7 +147,7 @@ class Waking {
     }
   }
 
-  /// One that never had a config is up as soon as it answers.
+  /// Waits for Talos on the node. A node that never had a config is up as soon as it answers.
   void await_talos(NodePlan& node) {
     const std::string& name = node.spec->name;
     if (!node.running.exists() && (node.talos == nullptr || node.talos->presence != Presence::present)) {
@@ -191,7 +191,7 @@ class Waking {
     }
   }
 
-  /// From the pods behind the dashboards to the address by which the host finds them.
+  /// Restores the way to the dashboards: their pods, the address pool, the hosts file and the routes.
   void reach_services() {
     if (found_.kubernetes.presence != Presence::present) {
       return builder_.unknown(System::kubernetes, found_.kubernetes.reason);
@@ -201,7 +201,7 @@ class Waking {
     for (const AddonSpec& addon : planning_.wanted.addons) {
       await_release(addon);
     }
-    // One that the file names is the file's to change.
+    // If the file names the address pool, only an apply changes it.
     const bool may_move = planning_.wanted.metallb_pool.empty() && !found_.kubernetes.address_pool.empty();
     const Step pool = may_move ? plan_address_pool(planning_, addons_) : Step{};
     const Step hosts = write_hosts(pool);
@@ -231,7 +231,8 @@ class Waking {
     addons_.ready[addon.name] = ready;
   }
 
-  /// The names that are there; `pool`: it moves, and the ingress with it.
+  /// Updates the addresses of the names already in the hosts file. The step `pool` moves the pool, and the ingress with
+  /// it.
   Step write_hosts(Step pool) {
     const std::string& address = found_.kubernetes.ingress_address;
     WriteHosts write{planning_.wanted.name, {}};
@@ -270,8 +271,8 @@ class Waking {
   Nodes nodes_;
   Membership membership_;
   ApiAccess access_;
-  std::map<std::string, Step> made_;  ///< VMs that were gone, by node
-  AddonSteps addons_;                 ///< those that dashboards need
+  std::map<std::string, Step> made_;  ///< the steps that recreate missing VMs, by node
+  AddonSteps addons_;                 ///< the steps of the addons that dashboards need
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What leads from this host to the cluster: its own switch, the talosconfig and the kubeconfig.
+// Plans this host's access to the cluster: the cluster's own switch, the talosconfig and the kubeconfig.
 #include "engine/stages/plan_ways_in.h"
 
 #include <algorithm>
@@ -32,7 +32,7 @@ const std::string& address_to_name(const Planning& planning, const NodePlan& nod
   return planning.network.is_for_host ? planning.network.nodes.at(node.spec->name).address : node.machine->dhcp_address;
 }
 
-/// What is written depends on whether the host has its address on the cluster's own switch.
+/// Orders `written` after the own switch, because the file's content depends on whether the host has an address there.
 void await_host(const Planning& planning, Step written) {
   if (!planning.builder.is_refused(planning.own_switch)) {
     planning.builder.order(planning.own_switch, written);
@@ -64,7 +64,7 @@ struct Rewrite {
   Change change;
 };
 
-/// `elsewhere`: the reason for a file that points to another place than `moved` does.
+/// Says why a file is rewritten. `elsewhere` is the reason to give if the file points to another place than `moved`.
 Rewrite why_rewritten(const std::string& file, bool is_there, bool names_the_place, std::string elsewhere,
                       Change moved) {
   if (!is_there) {
@@ -77,7 +77,7 @@ Rewrite why_rewritten(const std::string& file, bool is_there, bool names_the_pla
   return {"the certificate in the " + file + " expires soon", {file + ".certificate", "expires soon", "new"}};
 }
 
-/// Pre: its machine has an address.
+/// The API server's URL for the kubeconfig. Pre: the node's machine has an address.
 std::string server_to_write(const Planning& planning, const NodePlan& node) {
   const std::string& address = planning.network.is_for_host ? planning.network.vip : node.machine->dhcp_address;
   return fmt::format("https://{}:6443", address);
@@ -89,7 +89,7 @@ bool serves_at_its_address(const NodePlan& node) {
          node.boot != Boot::never && !node.is_replaced && has_config(node);
 }
 
-/// The control plane that the kubeconfig should point to, preferably one that stays up. Null: none is known yet.
+/// The control plane that the kubeconfig should point to, preferably one that stays up. Null if none is known yet.
 const NodePlan* server_to_name(const Nodes& nodes) {
   const NodePlan* any = nullptr;
   for (const NodePlan& node : nodes) {
@@ -101,7 +101,7 @@ const NodePlan* server_to_name(const Nodes& nodes) {
   return any;
 }
 
-/// For a node with one card, which keeps its address on that one.
+/// Adds a second card to a node that has only one. The node address stays on the first card.
 Step add_network_card(const Planning& planning, const Machine& machine) {
   return planning.builder.add(
       {AddNetworkCard{machine.name, machine.id, mac_of_second_card(planning.wanted.name, machine.mark),

@@ -1,4 +1,4 @@
-// What leads from this host to the cluster.
+// Plans this host's access to the cluster.
 #pragma once
 
 #include "engine/plan/switch_move.h"
@@ -6,22 +6,22 @@
 
 namespace tbx {
 
-/// The switch that belongs to the cluster alone, where it has one. Returns the last step before nodes can be made
-/// there, and before the host finds them; none: all is there. Without an administrator the host's address is refused,
-/// and nothing waits for it.
+/// Plans the cluster's own switch, if it has one. Returns the last step that must end before nodes can be made on the
+/// switch and the host can reach them, or no step if everything exists. Without an administrator, the host's address is
+/// refused, and nothing waits for it.
 Step plan_own_switch(const Planning& planning, Step secrets);
 
-/// The nodes of a living cluster get to the switch that the file wants, or a refusal says why not. Whatever is planned
-/// after it waits for it. `seen`: the facts before the move.
+/// Moves the nodes of a running cluster to the switch that the file wants, or records the refusal. All steps planned
+/// later wait for the move. `seen` holds the facts before the move.
 void plan_switch_move(const Planning& planning, const SwitchMove& move, const Observed& seen);
 
-/// The cluster's own switch goes once no node needs it.
+/// Deletes the cluster's own switch once no node needs it.
 void delete_unused_switch(const Planning& planning);
 
-/// None where the file is there and names the control planes.
+/// Plans the talosconfig. Returns no step if the file exists and names the control planes.
 Step plan_talosconfig(const Planning& planning, const Foundation& base, const Nodes& nodes);
 
-/// `api`: the API answers. None where the file is there and leads to it.
+/// Plans the kubeconfig after `api`, the wait for the API. Returns no step if the file exists and points to the API.
 Step plan_kubeconfig(const Planning& planning, Step api, const Nodes& nodes);
 
 }  // namespace tbx

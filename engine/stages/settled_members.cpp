@@ -8,7 +8,7 @@ namespace tbx {
 
 namespace {
 
-/// Its disk is gone, or the user asks for it: it comes back as another, unless a rule keeps what is there of it.
+/// Whether the rules allow replacing this node, whose disk is gone or which the user asked to replace.
 bool may_be_made_anew(const Planning& planning, const Membership& membership, const NodePlan& node) {
   const std::string& name = node.spec->name;
   EtcdState left = membership.now;
@@ -20,7 +20,7 @@ bool may_be_made_anew(const Planning& planning, const Membership& membership, co
   return !planning.builder.why_refused(DeleteMachine{name, node.machine->id, node.is_replaced}, &left);
 }
 
-/// Nothing keeps its machine from being there.
+/// Whether the node's VM exists with its disk, or may be created.
 bool may_come(const Planning& planning, const Foundation& base, const Membership& membership, const NodePlan& node) {
   if (node.machine == nullptr) {
     return !base.no_new_nodes.exists() && !planning.builder.why_refused(creation_of(planning, base, node));
@@ -28,8 +28,8 @@ bool may_come(const Planning& planning, const Foundation& base, const Membership
   return node.disk != nullptr || may_be_made_anew(planning, membership, node);
 }
 
-/// A control plane that is no member will be one. Of a machine that runs and says nothing it is not known that it can,
-/// but it may as soon as it restarts.
+/// Whether a control plane that is not a member will join. If its VM runs but does not answer, only a planned restart
+/// gives reason to expect that.
 bool will_join(const Planning& planning, const Foundation& base, const Membership& membership, const NodePlan& node) {
   if (node.machine == nullptr || node.disk == nullptr) {
     return may_come(planning, base, membership, node);
@@ -37,14 +37,14 @@ bool will_join(const Planning& planning, const Foundation& base, const Membershi
   if (node.is_replaced && may_be_made_anew(planning, membership, node)) {
     return true;
   }
-  // What a rule keeps from being made anew is neither started nor changed.
+  // If a rule forbids the node's replacement, the plan neither starts nor changes the node.
   if (node.machine->power != Power::running) {
     return !node.is_replaced;
   }
   return answers(node) || (!node.is_replaced && is_to_be_off(planning, node));
 }
 
-/// A member that is not healthy now will be.
+/// Whether a member that is unhealthy now will recover.
 bool comes_back(const Planning& planning, const Foundation& base, const Membership& membership, const NodePlan& node) {
   if (node.machine == nullptr || node.disk == nullptr) {
     return may_come(planning, base, membership, node);
@@ -55,7 +55,7 @@ bool comes_back(const Planning& planning, const Foundation& base, const Membersh
   return node.talos != nullptr && node.talos->presence == Presence::present && node.talos->stage != TalosStage::running;
 }
 
-/// Without a quorum: those that run, and those that are started for it, make one again.
+/// For an etcd without a quorum: predicts whether the running members and those that the plan starts restore it.
 void foresee_quorum(const Planning& planning, EtcdState& settled) {
   for (EtcdMember& member : settled.members) {
     const Machine* machine = planning.ours.machine(member.node);
@@ -66,7 +66,7 @@ void foresee_quorum(const Planning& planning, EtcdState& settled) {
   settled.has_leader = count.healthy >= quorum_of(count.voters);
 }
 
-/// All wanted members there, and those that start now healthy.
+/// Predicts etcd after all wanted members have joined and the starting members are healthy.
 EtcdState settled_membership(const Planning& planning, const Foundation& base, const Membership& membership,
                              const Nodes& nodes) {
   EtcdState settled = membership.now;
@@ -93,13 +93,14 @@ EtcdState settled_membership(const Planning& planning, const Foundation& base, c
   return settled;
 }
 
-/// A control plane that stays, and leaves etcd for a while on the way.
+/// Whether this control plane is replaced: it stays in the cluster, but leaves etcd for a while.
 bool is_made_anew(const NodePlan& node) {
   return node.spec->role == Role::control_plane && node.machine != nullptr &&
          (node.is_replaced || node.disk == nullptr);
 }
 
-/// Of a machine that the file does not name, and no rule keeps it. `left`: the members that have not gone before it.
+/// Whether the member leaves: the file no longer names its VM, and no rule objects. `left` holds the members that
+/// remain at that point.
 bool is_leaving(const Planning& planning, const Nodes& nodes, const EtcdState& left, const EtcdMember& member) {
   if (node_named(nodes, member.node) != nullptr || !planning.kubernetes_known() ||
       planning.ours.machine(member.node) == nullptr) {
@@ -110,8 +111,8 @@ bool is_leaving(const Planning& planning, const Nodes& nodes, const EtcdState& l
   return !planning.builder.why_refused(leave, &left);
 }
 
-/// Takes those that are to go out of `left` one by one, and out of `settled`; whether there were any. `voting`: the
-/// healthy ones that vote, or all others.
+/// Removes the leaving members one by one from `left` and `settled`, and returns whether there were any. `voting`
+/// selects the healthy voters if true, and all other members if false.
 bool take_out(const Planning& planning, const Nodes& nodes, bool voting, EtcdState& left, EtcdState& settled) {
   std::vector<EtcdMember> members = left.members;
   bool any = false;
@@ -126,9 +127,10 @@ bool take_out(const Planning& planning, const Nodes& nodes, bool voting, EtcdSta
   return any;
 }
 
-/// One member may pause, of two none can be spared: what restarts the one does so before the other joins.
+/// A single member may restart, but an etcd of two can spare neither. So the restarts come before the second member
+/// joins.
 void let_joins_come_last(const Planning& planning, Membership& membership, const Nodes& nodes) {
-  // One that has its config joins by itself, whenever it likes. Without a leader nobody lists the members that are off.
+  // A node that has its config joins by itself at any time. Without a leader, members that are off are not listed.
   auto joins = [&](const EtcdMember& member) {
     const NodePlan* node = member.id.empty() ? node_named(nodes, member.node) : nullptr;
     return node != nullptr && !has_config(*node) && !wakes_up(planning, member.node);
@@ -142,8 +144,8 @@ void let_joins_come_last(const Planning& planning, Membership& membership, const
   }
 }
 
-/// The sick are off the list before anybody joins or restarts. Where no member could restart while the others that are
-/// to go are counted, those go first, too.
+/// Unhealthy members that leave are removed before any join or restart. Healthy ones go first too, if no member could
+/// restart while they still count.
 void let_departures_come_first(const Planning& planning, Membership& membership, const Nodes& nodes) {
   EtcdState left = membership.now;
   take_out(planning, nodes, false, left, membership.settled);

@@ -1,4 +1,4 @@
-// What etcd's membership will be like when the plan is done.
+// Predicts etcd's membership at the end of the plan.
 #pragma once
 
 #include <string>
@@ -7,20 +7,21 @@
 
 namespace tbx {
 
-/// Null: the file names no such node.
+/// Returns null if the file names no such node.
 const NodePlan* node_named(const Nodes& nodes, const std::string& name);
 
-/// It is ours, and a machine has run from it. Null is no disk.
+/// Whether the disk is ours and a VM has booted from it. False for null.
 bool holds_our_data(const Planning& planning, const Disk* disk);
 
 /// Whether the node's disk holds etcd's data, as far as anybody knows: a Talos that answers says whether there is any.
 bool has_data(const Planning& planning, const std::string& node);
 
-/// A member that holds data and does not run, or not yet: with it etcd may have a quorum again. While the list can't be
-/// read, whatever holds data may be one.
+/// Whether the node is a member with data that is off or still booting, so that it may restore etcd's quorum. While the
+/// members can't be listed, every node with data may be a member.
 bool wakes_up(const Planning& planning, const std::string& node);
 
-/// Fills in `settled`, and whether joins come last or departures first. Pre: the rest of `membership` is decided.
+/// Fills in `membership.settled`, and decides whether joins come last or departures first. Pre: the rest of
+/// `membership` is decided.
 void settle(const Planning& planning, const Foundation& base, const Nodes& nodes, Membership& membership);
 
 }  // namespace tbx

@@ -32,19 +32,19 @@ std::string edit_command(const Examination& examination);
 /// The command that starts a shell with administrator's rights in this folder.
 std::string elevate_command(const Examination& examination);
 
-/// "4Gi", "1.5Gi"
+/// Formats a size, such as "4Gi" or "1.5Gi".
 std::string size_text(std::int64_t mib);
 
-/// Of Hyper-V's service; null: it is not there, or not known.
+/// Finds one of Hyper-V's services. Returns null if the service is missing or the services are unknown.
 const ServiceHealth* service_named(const HostHealth& host, std::string_view name);
 
 /// Whether `path` is `folder` or is inside it. As in Windows, case and kind of slash don't matter.
 bool lies_in(std::string_view path, std::string_view folder);
 
-/// The drive that a path is on; null: not known, or no drive.
+/// The drive that a path is on. Null if the drive is unknown or the path names none.
 const DriveHealth* drive_of(const HostHealth& host, std::string_view path);
 
-/// A drive of the network, or a share.
+/// Whether the path is on a network drive or a share.
 bool is_remote(const HostHealth& host, std::string_view path);
 
 }  // namespace tbx

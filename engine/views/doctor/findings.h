@@ -16,22 +16,22 @@ enum class FindingLevel { needed, warning };
 BOOST_DESCRIBE_ENUM(FindingLevel, needed, warning)
 
 struct Finding {
-  std::string id;  ///< for programs; stays the same from release to release
+  std::string id;  ///< identifies the finding for programs; stays the same from release to release
   FindingLevel level = FindingLevel::needed;
   std::string what;               ///< the problem, as a sentence
   std::string why;                ///< what the problem causes, and how to fix it
-  std::string command;            ///< for PowerShell, as it is
+  std::string command;            ///< a PowerShell command, ready to run
   bool as_administrator = false;  ///< whether the command needs an administrator's PowerShell
-  std::string lines = {};         ///< to be written below `spec` of the file that the command opens; may be empty
+  std::string lines = {};         ///< lines to add below `spec` in the file that the command opens; may be empty
   bool operator==(const Finding&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Finding, (), (id, level, what, why, command, as_administrator, lines))
 
-/// Everything that the checks read. Pre: what it refers to outlives it.
+/// Everything that the checks read. Pre: the referenced objects outlive the Examination.
 struct Examination {
   const HostHealth& host;
   const LocalHealth& local;
-  const ClusterSpec* spec = nullptr;  ///< null: only checks that don't need a cluster file
+  const ClusterSpec* spec = nullptr;  ///< if null, only the checks that need no cluster file run
 };
 
 /// Problems that stop an apply come first, then warnings, each in the order in which they are best fixed. Unknown facts

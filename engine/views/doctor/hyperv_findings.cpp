@@ -1,4 +1,4 @@
-// Whether tbx can control Hyper-V at all: PowerShell, edition, feature, hypervisor, service, module, rights.
+// Checks whether tbx can control Hyper-V at all: PowerShell, edition, feature, hypervisor, service, module, rights.
 #include <algorithm>
 #include <array>
 
@@ -13,7 +13,7 @@ constexpr std::string_view show_policy = "Get-AppLockerPolicy -Effective -Xml > 
 
 bool is_server(const HostHealth& host) { return host.windows && host.windows->is_server; }
 
-/// Source: Windows' table of product types; Core is what is sold as Home.
+/// Source: Windows' table of product types, which calls the Home editions "Core".
 bool is_home(const HostHealth& host) {
   constexpr int core_n = 98, core = 101;
   return host.windows && host.windows->edition >= core_n && host.windows->edition <= core;
@@ -21,7 +21,7 @@ bool is_home(const HostHealth& host) {
 
 bool has_service(const HostHealth& host) { return service_named(host, "vmms") != nullptr; }
 
-/// Hyper-V's service exists. Without it, other findings about Hyper-V would only confuse.
+/// Whether Hyper-V's service exists. Without it, other findings about Hyper-V would only confuse.
 bool is_switched_on(const HostHealth& host) { return host.services && has_service(host); }
 
 Found powershell_absent(const Examination& seen) {
@@ -136,7 +136,7 @@ Found hypervisor_off(const Examination& seen) {
                  .as_administrator = true};
 }
 
-/// The hypervisor that shows belongs to the host on which this Windows runs as a VM.
+/// If this Windows runs in a VM, the hypervisor that it sees belongs to the outer host.
 Found no_nested_virtualization(const Examination& seen) {
   const auto& hypervisor = seen.host.hypervisor;
   if (!hypervisor || !hypervisor->is_present || hypervisor->machine_driver != "Stopped") return {};

@@ -1,4 +1,4 @@
-// Whether the folder of the cluster file is a good place, and whether tbx may write its files.
+// Checks whether the folder of the cluster file is a good place, and whether tbx may write its files.
 #include <algorithm>
 #include <array>
 

@@ -1,4 +1,4 @@
-// Whether nodes get addresses and the host can reach them: the switch, its network card, conflicting subnets.
+// Checks whether nodes get addresses and the host can reach them: the switch, its network card, conflicting subnets.
 #include <algorithm>
 #include <array>
 
@@ -21,7 +21,7 @@ const SwitchHealth* present_switch(const HostHealth& host) {
   return host.host_switch && host.host_switch->is_present ? &*host.host_switch : nullptr;
 }
 
-/// The host's own network card on the switch; null: none, or not known.
+/// The host's own network card on the switch. Null if there is none, or if it is unknown.
 const CardHealth* card_on_switch(const HostHealth& host) {
   const SwitchHealth* own = present_switch(host);
   if (own == nullptr || !host.cards) return nullptr;
@@ -41,7 +41,7 @@ std::optional<Ipv4Network> network_of_card(const std::string& address) {
   return network_of(*own, all->prefix_length);
 }
 
-/// Without link-local networks (RFC 3927) and the loopback network.
+/// The card's networks, except link-local ones (RFC 3927) and loopback.
 std::vector<Ipv4Network> networks_of(const CardHealth& card) {
   std::vector<Ipv4Network> networks;
   for (const std::string& address : card.addresses) {
@@ -51,7 +51,7 @@ std::vector<Ipv4Network> networks_of(const CardHealth& card) {
   return networks;
 }
 
-/// A connected physical network card; empty if there is none.
+/// The name of a connected physical network card; empty if there is none.
 std::string physical_card(const HostHealth& host) {
   if (!host.cards) return {};
   const auto leads_out = [](const CardHealth& card) { return card.is_physical && card.status == "Up"; };
@@ -177,10 +177,11 @@ Found route_into_switch(const Examination& seen) {
 struct ClusterNetwork {
   std::string_view key;
   std::string text;
-  std::string_view otherwise;  ///< a network that companies rarely use
+  std::string_view otherwise;  ///< the subnet to suggest instead; companies rarely use it
 };
 
-/// With Talos' defaults if the file sets none. nodeSubnet is left out: tbx chooses it so that it fits.
+/// The pod and service subnets, with Talos' defaults where the file sets none. nodeSubnet is left out, because tbx
+/// chooses one that fits.
 std::array<ClusterNetwork, 2> cluster_networks(const NetworkSpec& network) {
   return {
       ClusterNetwork{"podSubnet", network.pod_subnet.empty() ? "10.244.0.0/16" : network.pod_subnet, "100.64.0.0/16"},

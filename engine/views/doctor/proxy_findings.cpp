@@ -1,4 +1,4 @@
-// Proxy settings: Windows, the tools and the nodes each have their own.
+// Checks the proxy settings. Windows, the tools and the nodes each have their own.
 #include <algorithm>
 #include <array>
 
@@ -9,7 +9,7 @@
 namespace tbx {
 namespace {
 
-/// "host:8080", or of "http=a:80;https=b:81" the second.
+/// Picks the HTTPS proxy from Windows' setting: "host:8080" stays as it is, and "http=a:80;https=b:81" gives "b:81".
 std::string proxy_for_https(std::string_view list) {
   if (list.find('=') == std::string_view::npos) return std::string(list.substr(0, list.find(';')));
   constexpr std::string_view key = "https=";

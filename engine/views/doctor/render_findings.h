@@ -1,4 +1,4 @@
-// What `tbx doctor` found, for people and for programs.
+// Renders the findings of `tbx doctor`, for people and for programs.
 #pragma once
 
 #include <string>
@@ -12,15 +12,15 @@ namespace tbx {
 struct Diagnosis {
   std::vector<Finding> findings;
   std::vector<Unchecked> unchecked;
-  std::vector<ToolHealth> tools;  ///< which there are; those that are simulated are none
+  std::vector<ToolHealth> tools;  ///< the tools that were checked; simulated tools are not listed
 };
 
 bool is_any_needed(const Diagnosis& diagnosis);
 
-/// Commands stand in lines of their own, never broken: they are there to be copied.
+/// Each command gets a line of its own and is never wrapped, so that people can copy it.
 std::string diagnosis_to_text(const Diagnosis& diagnosis, const TextStyle& style);
 
-/// As schemas/doctor.schema.json says.
+/// The JSON follows schemas/doctor.schema.json.
 std::string diagnosis_to_json(const Diagnosis& diagnosis);
 
 }  // namespace tbx

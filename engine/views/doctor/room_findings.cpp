@@ -1,4 +1,4 @@
-// Whether the host has room for the nodes: memory, processors, disk.
+// Checks whether the host has enough memory, processors and disk space for the nodes.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -13,7 +13,7 @@ namespace {
 
 /// The needs of the smallest cluster, used if there is no cluster file.
 constexpr std::int64_t least_memory_mib = 2048, least_disk_mib = 10'240;
-/// Talos and the images of a few addons, on a disk that grows as it is filled.
+/// The space that Talos and the images of a few addons take on a disk that grows as it fills.
 constexpr std::int64_t disk_of_new_node_mib = 5'120;
 
 bool is_running_there(const HostHealth& host, const std::string& name) {
@@ -60,7 +60,7 @@ std::vector<std::string> nodes_to_go(const Examination& seen) {
   return names;
 }
 
-/// " The cluster two uses 12Gi.": memory of other clusters on the host; empty if there are none.
+/// Says how much memory other clusters use, such as " The cluster two uses 12Gi."; empty if there are none.
 std::string held_by_other_clusters(const Examination& seen) {
   std::map<std::string, std::int64_t> held;
   for (const RunningMachine& machine : seen.host.running) {

@@ -1,4 +1,4 @@
-// The tools that tbx needs: whether they are installed, and in a fitting release.
+// Checks that the tools which tbx needs are installed, in a suitable version.
 #include <algorithm>
 #include <array>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// What can't be undone, and which copies remain.
+// Says which effects of an op can't be undone, and which copies remain.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -49,7 +49,7 @@ struct NoWayBack {
   std::string operator()(const RemoveCredentials&) const {
     return "Without secrets.yaml nobody can access the cluster any more. The etcd snapshots are deleted, too.";
   }
-  /// All others lose nothing.
+  /// All other ops lose nothing.
   template <class Kind>
   std::string operator()(const Kind&) const {
     return {};

@@ -15,7 +15,7 @@ namespace {
 
 using Names = std::set<std::string>;
 
-/// What happens to the nodes and to everything else.
+/// The effects of a plan on the nodes and on everything else.
 struct Noticed {
   Names made, deleted, control_planes, drained, restarted, others;
   std::int64_t memory_mib = 0;
@@ -126,7 +126,7 @@ class Notices {
     say(named(restarted) + (restarted.size() == 1 ? " restarts" : " restart in turn"));
   }
 
-  /// From the first step that makes the node unavailable until its etcd answers.
+  /// How long the node is away: from the first step that makes it unavailable until its etcd answers.
   double seconds_away(const std::string& node) const {
     const std::vector<double> seconds = estimated_seconds(plan_);
     double sum = 0;
@@ -159,8 +159,7 @@ std::vector<std::string> notices_of(const Plan& plan, const RenderOptions& optio
   return Notices(plan, options).all();
 }
 
-/// The estimates of the actions assume that the shared internet connection is fast enough. If not, the download
-/// decides.
+/// The estimates of the actions assume a fast enough internet connection. If it is too slow, the download time counts.
 std::string time_text(const RenderOptions& options) {
   constexpr int least_megabytes = 20;  // Smaller downloads are not mentioned.
   constexpr int gigabyte = 1000;

@@ -8,11 +8,11 @@
 
 namespace tbx {
 
-/// The worst first, each without a full stop: "ha-cp-02 is deleted, with all its data", "about 5 min; 1.8 GB to
-/// download".
+/// Returns the notices, the worst first and each without a full stop: "ha-cp-02 is deleted, with all its data", "about
+/// 5 min; 1.8 GB to download".
 std::vector<std::string> notices_of(const Plan& plan, const RenderOptions& options);
 
-/// "about 5 min; 1.8 GB to download"
+/// The plan's duration and download size, such as "about 5 min; 1.8 GB to download".
 std::string time_text(const RenderOptions& options);
 
 }  // namespace tbx
