@@ -1,4 +1,4 @@
-// Which patches make a disk that no other machine can open.
+// Tests which patches encrypt a disk so that no other machine can open it.
 #include "specs/disk_encryption.h"
 
 #include <gtest/gtest.h>
@@ -6,7 +6,7 @@
 namespace tbx {
 namespace {
 
-TEST(DiskEncryption, KnowsADiskThatOnlyItsOwnMachineCanOpen) {
+TEST(DiskEncryption, DetectsDisksEncryptedByNodeId) {
   NodeSpec node;
   node.patches = {
       R"({"machine":{"systemDiskEncryption":{"ephemeral":{"provider":"luks2","keys":[{"nodeID":{},"slot":0}]}}}})"};

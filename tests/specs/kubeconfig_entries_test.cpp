@@ -20,7 +20,7 @@ const std::string prod_cluster = "- cluster:\n    server: https://prod\n  name: 
 const std::string prod_context = "- context:\n    cluster: prod\n    user: jo\n  name: prod\n";
 const std::string jo = "- name: jo\n  user:\n    token: t\n";
 
-/// The new bytes, or why there are none.
+/// The edited file, or the reason why the edit was refused.
 std::string edited(const std::string& bytes, KubeconfigEdit edit, const KubeconfigEntries& entries = lab) {
   const auto result = edit_kubeconfig(bytes, entries, edit);
   return result ? *result : "refused: " + result.error();
@@ -32,7 +32,7 @@ struct Row {
   std::string after;
 };
 
-TEST(KubeconfigEntries, AreMergedIntoEveryLayout) {
+TEST(KubeconfigEntries, MergesTheEntriesIntoEveryLayout) {
   const std::string head = "apiVersion: v1\nkind: Config\n";
   const std::vector<Row> rows{
       {"kubectl's own",
@@ -76,7 +76,7 @@ TEST(KubeconfigEntries, AreMergedIntoEveryLayout) {
   }
 }
 
-TEST(KubeconfigEntries, MakeANewFileWhereThereIsNone) {
+TEST(KubeconfigEntries, OnlyAMergeCreatesAMissingKubeconfig) {
   const std::string made = edited("", KubeconfigEdit::merge);
   EXPECT_TRUE(made.starts_with("apiVersion: v1\nkind: Config\ncurrent-context: lab\n")) << made;
   EXPECT_EQ(entries_of_one_cluster(made, "lab"), lab);
@@ -84,7 +84,7 @@ TEST(KubeconfigEntries, MakeANewFileWhereThereIsNone) {
   EXPECT_EQ(edited("", KubeconfigEdit::remove), "");
 }
 
-TEST(KubeconfigEntries, AreUpdatedOnlyWhereTheyStillExist) {
+TEST(KubeconfigEntries, RefreshUpdatesOnlyEntriesThatStillExist) {
   KubeconfigEntries moved = lab;
   moved.server = "https://172.28.16.9:6443";
   moved.certificate = "RUY=";
@@ -105,7 +105,7 @@ TEST(KubeconfigEntries, AreUpdatedOnlyWhereTheyStillExist) {
   EXPECT_EQ(edited(without, KubeconfigEdit::refresh, moved), without) << "somebody deleted the context";
 }
 
-TEST(KubeconfigEntries, AreRemovedUnlessAnotherContextUsesThem) {
+TEST(KubeconfigEntries, RemovesTheEntriesUnlessAnotherContextUsesThem) {
   const auto file = [](const std::string& clusters, const std::string& contexts, const std::string& users,
                        const std::string& current) {
     return "clusters:\n" + clusters + "# between\ncontexts:\n" + contexts + "users:\n" + users +
@@ -120,7 +120,7 @@ TEST(KubeconfigEntries, AreRemovedUnlessAnotherContextUsesThem) {
             file(lab_cluster, of_talosctl, "", "prod"));
 }
 
-TEST(KubeconfigEntries, LeaveEntriesOfOtherClustersAlone) {
+TEST(KubeconfigEntries, EditsLeaveEntriesOfOtherClustersAlone) {
   const std::string other_cluster = "clusters:\n- {name: lab, cluster: {certificate-authority-data: WFk=}}\n";
   const std::string other_user = "users:\n- name: lab\n  user: {token: t}\n";
   const std::string other_context = "contexts:\n- name: lab\n  context: {cluster: prod, user: jo}\n";
@@ -135,7 +135,7 @@ TEST(KubeconfigEntries, LeaveEntriesOfOtherClustersAlone) {
   }
 }
 
-TEST(KubeconfigEntries, AreRefusedIfNoEditIsSafe) {
+TEST(KubeconfigEntries, RefusesAKubeconfigThatCanNotBeEditedSafely) {
   const std::string twice = fmt::format("clusters:\n{}{}", lab_cluster, lab_cluster);
   for (const auto& [file, why] : std::vector<std::pair<std::string, std::string>>{
            {"clusters: [", "line 1: "},

@@ -32,7 +32,7 @@ T any_of(std::initializer_list<T> values) {
   return *rc::gen::elementOf(std::vector<T>(values));
 }
 
-/// Comments, and blank lines.
+/// Generates a comment, a blank line, or nothing.
 std::string any_remark(const std::string& indent) {
   return perhaps() ? "" : any_of<std::string>({"\n", indent + "# name: lab\n", "# - name: lab\n", "  # server: a\n"});
 }
@@ -131,7 +131,7 @@ bool keeps_lines(const std::string& before, const std::string& after) {
   return true;
 }
 
-TBX_PROPERTY(KubeconfigEntries, AreTheOnlyChangeInAnyKubeconfig, 2000, ()) {
+TBX_PROPERTY(KubeconfigEntries, OnlyTheClustersEntriesChangeInAnyKubeconfig, 2000, ()) {
   const std::string before = any_kubeconfig();
   RC_LOG() << decode_text(before).value();
   const auto merged = edit_kubeconfig(before, lab, KubeconfigEdit::merge);
@@ -158,7 +158,7 @@ TBX_PROPERTY(KubeconfigEntries, AreTheOnlyChangeInAnyKubeconfig, 2000, ()) {
 
 class KubeconfigReading : public CommandTest {};
 
-TEST_F(KubeconfigReading, IsThatOfTheRealKubectl) {
+TEST_F(KubeconfigReading, TheRealKubectlReadsTheEditedKubeconfig) {
   const std::string kubectl = real_tool("kubectl");
   if (kubectl.empty()) GTEST_SKIP() << no_real_tool;
   const EnvironmentVariable program("TBX_KUBECTL", kubectl);
@@ -176,7 +176,7 @@ TEST_F(KubeconfigReading, IsThatOfTheRealKubectl) {
     ASSERT_TRUE(merged) << merged.error();
     write("config", *merged);
     EXPECT_EQ(ask({"current-context"}), "lab\n");
-    const std::string clusters = ask({"get-clusters"});  // in any order
+    const std::string clusters = ask({"get-clusters"});  // kubectl lists them in any order
     EXPECT_TRUE(clusters == "NAME\nprod\nlab\n" || clusters == "NAME\nlab\nprod\n") << clusters;
     const json seen = json::parse(ask({"view", "--raw", "--minify", "-o=json"}), nullptr, false);
     ASSERT_TRUE(seen.is_object());

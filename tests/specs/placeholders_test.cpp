@@ -1,4 +1,4 @@
-// Which values look as if tbx were to fill a variable in, as other programs do.
+// Tests which values look like variables that the user expects tbx to fill in.
 #include "specs/text/placeholders.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@ std::string variable_in(const std::string& value, bool is_item = false) {
   return found ? found->name : "";
 }
 
-TEST(Placeholders, AreVariablesAsShellsAndWindowsWriteThem) {
+TEST(Placeholders, DetectsVariablesAsShellsAndWindowsWriteThem) {
   const std::vector<std::pair<const char*, const char*>> cases{
       {"$GRAFANA_PASSWORD", "GRAFANA_PASSWORD"},
       {"$TOKEN", "TOKEN"},
@@ -27,7 +27,7 @@ TEST(Placeholders, AreVariablesAsShellsAndWindowsWriteThem) {
   for (const auto& [value, name] : cases) EXPECT_EQ(variable_in(value), name) << value;
 }
 
-TEST(Placeholders, AreNoPasswordsThatContainADollarSign) {
+TEST(Placeholders, PasswordsWithADollarSignAreNotVariables) {
   for (const char* value :
        {"$ecret",      "$uper$ecret", "pa$$word",  "$",          "$$",        "$1",
         "$A",          "$PA55W0RD",   "$XK3",      "a$TOKEN",    "$TOKEN!",   "$2a$10$N9qo8uLOickgx2ZMRZoMye",

@@ -1,4 +1,4 @@
-// Charts whose pods use the host: their namespace has to be privileged, or lets none of them in.
+// Tests charts whose pods use the host. Only a privileged namespace admits such pods.
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
@@ -16,7 +16,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-/// What is said of a chart in a folder with this one template.
+/// The problems that tbx reports for a local chart with this one template.
 Lines said_of(const std::string& chart_template, const std::string& more_keys = "") {
   const TemporaryFolder folder;
   std::filesystem::create_directories(folder / "own/templates");
@@ -39,7 +39,7 @@ std::string daemon(const std::string& pod) {
 
 const std::string containers = "      containers: [{name: a, image: \"{{ .Values.image }}\"}]\n";
 
-TEST(PodSecurity, OfAChartInAFolderIsToldWithTheKeyThatHelps) {
+TEST(PodSecurity, WarnsOfALocalChartThatNeedsAPrivilegedNamespace) {
   const auto needs = [](const std::string& used) {
     return Lines{
         fmt::format("5:31: the pods of this chart use {}, which Pod Security forbids in the namespace own (level "
@@ -57,7 +57,7 @@ TEST(PodSecurity, OfAChartInAFolderIsToldWithTheKeyThatHelps) {
       {"kind: CronJob\nspec: {jobTemplate: {spec: {template: {spec: {containers: [], hostPID: true}}}}}\n",
        needs("hostPID")},
       {"kind: ConfigMap\n---\n" + daemon(path), needs("hostPath")},
-      // What needs nothing, may not be rendered, or is no pod.
+      // These templates need no privileges, may not be rendered, or contain no pod.
       {daemon(containers), {}},
       {daemon(containers + "      hostNetwork: false\n"), {}},
       {daemon(containers + "      hostNetwork: {{ .Values.hostNetwork }}\n"), {}},
@@ -75,7 +75,7 @@ TEST(PodSecurity, OfAChartInAFolderIsToldWithTheKeyThatHelps) {
   EXPECT_EQ(said_of(daemon(path), ", namespace: monitoring}, {name: monitoring"), Lines{}) << "it is privileged anyway";
 }
 
-TEST(PodSecurity, IsThatOfTheFileOrOfTheCatalogue) {
+TEST(PodSecurity, TheSecurityLevelComesFromTheFileOrTheCatalogue) {
   const auto is_privileged = [](const std::string& addon) {
     const Files files{{"own/Chart.yaml", "name: own"}};
     return spec_of(load_keys("addons: [metallb, {" + addon + "}]", files)).addons.back().namespace_privileged;
@@ -90,7 +90,7 @@ TEST(PodSecurity, IsThatOfTheFileOrOfTheCatalogue) {
       is_privileged("name: traefik, values: {service: {spec: {type: NodePort}}, ports: {web: {nodePort: 30080}}}"));
 }
 
-TEST(PodSecurity, OfALivingReleaseIsRaisedInPlace) {
+TEST(PodSecurity, RaisingTheSecurityLevelOnlyUpdatesTheNamespace) {
   const auto cluster = [](const std::string& keys) {
     return spec_of(load_keys("addons: [{name: own, chart: 'oci://r.example.org/own', version: 1.0.0" + keys + "}]"));
   };

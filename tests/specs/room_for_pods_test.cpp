@@ -1,4 +1,4 @@
-// Files in which each key is right, and whose pods would get no addresses or no node.
+// Tests files in which each key is valid, but whose pods would get no addresses or no node.
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
@@ -14,13 +14,13 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-/// So many nodes get addresses for their pods; -1: Kubernetes does not decide.
+/// How many nodes get a pod range; -1 if Kubernetes does not assign the ranges.
 int ranges_of(const std::string& keys) {
   const auto ranges = pod_ranges(spec_of(load_keys(keys)));
   return ranges ? static_cast<int>(ranges->count) : -1;
 }
 
-TEST(PodRanges, AreThoseThatKubernetesGivesToEachNode) {
+TEST(PodRanges, CountsThePodRangesThatKubernetesCanAssign) {
   const std::string controller = "controlPlane: {patches: [{cluster: {controllerManager: {extraArgs: ";
   const std::string document = "controlPlane: {patches: [{apiVersion: v1alpha1, kind: ";
   const std::vector<std::pair<std::string, int>> cases{
@@ -44,7 +44,7 @@ TEST(PodRanges, AreThoseThatKubernetesGivesToEachNode) {
   EXPECT_EQ(pod_ranges(spec)->count, 4U) << "of two subnets the smaller";
 }
 
-TEST(PodRanges, ThatAreTooFewAreToldWithTheSubnetThatFits) {
+TEST(PodRanges, WarnsOfTooFewPodRangesAndSuggestsASubnet) {
   const auto told = [](const std::string& place, const std::string& subnet, int enough, int nodes,
                        const std::string& fitting) {
     return Lines{fmt::format(
@@ -65,7 +65,7 @@ TEST(PodRanges, ThatAreTooFewAreToldWithTheSubnetThatFits) {
   for (const auto& [keys, problems] : cases) EXPECT_EQ(problems_in(keys), problems) << keys;
 }
 
-TEST(PodRanges, KeepNodesFromBeingMadeThatWouldGetNone) {
+TEST(PodRanges, RefusesNewNodesThatWouldGetNoPodRange) {
   const auto cluster = [](int workers, const std::string& pool = "worker") {
     return spec_of(load_keys(
         fmt::format("network: {{podSubnet: 10.244.0.0/22}}\nworkers: [{{name: {}, count: {}}}]", pool, workers)));
@@ -83,14 +83,14 @@ TEST(PodRanges, KeepNodesFromBeingMadeThatWouldGetNone) {
   EXPECT_EQ(refused_in(make_plan(cluster(1, "front"), found)), Lines{"start-machine/lab-front-01 addresses-exhausted"})
       << "those that go keep theirs until it is there";
 
-  // One that an earlier tbx made too large goes on as it is.
+  // A cluster that an older tbx made too large keeps working.
   Observed lost = converged_world(cluster(5));
   EXPECT_TRUE(make_plan(cluster(5), lost).converged());
   lose_machine(lost, "lab-worker-02", true);
   EXPECT_EQ(refused_in(make_plan(cluster(5), lost)), Lines{});
 }
 
-TEST(Pods, ThatNoNodeTakesAreToldWithTheTaint) {
+TEST(Pods, WarnsOfPodsThatNoNodeAcceptsAndNamesTheTaint) {
   const std::string way_out =
       ". Add a worker without a taint, set schedulable: true for the control plane, or add tolerations to the values";
   const std::string tainted = "each node that may run workloads has a taint, such as ";
@@ -108,7 +108,7 @@ TEST(Pods, ThatNoNodeTakesAreToldWithTheTaint) {
        {"5:26: warning: " + two + tainted + "a:NoSchedule" + way_out}},
       {"workers: {taints: [a:NoSchedule]}\naddons: [{name: metrics-server, values: {replicas: 1}}]",
        {"5:21: warning: no node can run the pods of metrics-server: " + tainted + "a:NoSchedule" + way_out}},
-      // Where there is a place, or nobody knows.
+      // No warning if a node takes the pods, or if tbx can't tell.
       {"workers: {taints: [a:PreferNoSchedule]}" + addons, {}},
       {"workers:\n  - {name: x, taints: [a:NoSchedule]}\n  - {name: y}" + addons, {}},
       {"controlPlane: {schedulable: true}\nworkers: {taints: [a:NoSchedule]}" + addons, {}},

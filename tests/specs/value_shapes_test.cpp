@@ -1,4 +1,4 @@
-// Values that Helm takes without a word, and that no chart reads.
+// Tests the warnings about values that Helm accepts silently but no chart reads.
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
@@ -10,12 +10,12 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-/// What is said of an addon's values, which begin in line 6 at column 13.
+/// The problems that tbx reports for an addon's values, which begin in line 6 at column 13.
 Lines said_of(const std::string& addon, const std::string& values, const Files& files = {}) {
   return problems_in(fmt::format("addons:\n  - {{{}, values: {{{}}}}}", addon, values), files);
 }
 
-/// Without the places.
+/// Strips the file positions from the problems.
 Lines messages(Lines problems) {
   for (std::string& problem : problems) problem.erase(0, problem.find("warning: "));
   return problems;
@@ -27,7 +27,7 @@ Lines one_key(const std::string& key, const std::string& form) {
 
 constexpr const char* other = "name: app, chart: app, repo: https://example.org, version: 1.0.0";
 
-TEST(ValueShapes, PathsWithDotsAreToldAsMappings) {
+TEST(ValueShapes, ADottedPathGetsAWarningWithItsNestedForm) {
   struct Row {
     std::string addon;
     std::string values;
@@ -71,7 +71,7 @@ TEST(ValueShapes, KeysThatReallyHaveDotsAreLeftAlone) {
   }
 }
 
-TEST(ValueShapes, KubernetesObjectsAreNoValues) {
+TEST(ValueShapes, WarnsOfAKubernetesObjectGivenAsValues) {
   const auto said_of_file = [](const std::string& text) {
     return problems_in("addons: [{name: monitoring, valuesFile: v.yaml}]", {{"v.yaml", text}});
   };
@@ -90,7 +90,7 @@ TEST(ValueShapes, KubernetesObjectsAreNoValues) {
   EXPECT_EQ(said_of_file("kind: DaemonSet\ngrafana: {replicas: 1}\n"), Lines{}) << "some charts have such a value";
 }
 
-TEST(ValueShapes, ValuesOfAKnownChartStandAtTheTop) {
+TEST(ValueShapes, WarnsOfValuesNestedUnderTheChartsOwnName) {
   const auto own_name = [](const std::string& name) {
     return Lines{fmt::format(
         "warning: the chart ignores values nested under the key \"{}\", its own name: move them one level up", name)};

@@ -1,4 +1,4 @@
-// What tbx says of a cluster that it did not make: its file, its first plan, and what stands in the way.
+// Tests the adoption of a cluster that tbx did not make: its file, its first plan, and the obstacles.
 #include <functional>
 
 #include <fmt/format.h>
@@ -15,7 +15,7 @@
 namespace tbx {
 namespace {
 
-/// A cluster with one control plane and two workers whose VMs and host names are as tbx would call them.
+/// A cluster with one control plane and two workers, whose VM names and host names already have tbx's form.
 struct Found {
   HostState host;
   FoundCluster cluster{.name = "lab", .id = "0123456789abcdef", .nodes = {}, .etcd = {}};
@@ -63,11 +63,11 @@ struct Found {
   }
 
   FoundNode& node(std::size_t place) { return cluster.nodes[place]; }
-  /// On all nodes.
+  /// Sets a value in the running config of all nodes.
   void set(const std::string& path, const std::string& value) {
     for (FoundNode& each : cluster.nodes) each.running[path] = value;
   }
-  /// As `talosctl patch machineconfig` on the nodes at these places.
+  /// Acts like `talosctl patch machineconfig` on the nodes with these indexes.
   void patch(const std::vector<std::size_t>& places, const std::vector<std::string>& patches) {
     for (const std::size_t place : places) {
       const std::vector<nlohmann::json>& generated = generated_config(node(place).role);
@@ -82,7 +82,7 @@ struct Found {
   }
 };
 
-TEST(Adoption, WritesAFileThatSaysWhatRuns) {
+TEST(Adoption, GeneratedFileDescribesTheRunningCluster) {
   Found found;
   EXPECT_EQ(file_of(found.cluster),
             "apiVersion: tbx/v1\n"
@@ -150,7 +150,7 @@ std::vector<Difference> differences() {
   };
 }
 
-TEST(Adoption, PlansToRestartNothingAndToTakeNothingAway) {
+TEST(Adoption, FirstPlanRestartsNothingAndRemovesNothing) {
   for (const Difference& row : differences()) {
     Found found;
     row.change(found);
@@ -204,7 +204,7 @@ TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
 )");
 }
 
-TEST(Adoption, KeepsASettingForWhichTbxHasAValueOfItsOwn) {
+TEST(Adoption, KeepsASettingThatOverridesADefaultOfTbx) {
   Found found;
   found.patch({0, 1, 2}, {R"({"machine": {"time": {"bootTimeout": "5m0s"}}})"});
   const Adoption adoption = adoption_of(found.cluster, found.host);
@@ -228,7 +228,7 @@ TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
   }
 }
 
-TEST(Adoption, GivesNoNodeTheSettingOfAnother) {
+TEST(Adoption, ASettingOfOneNodeIsNotCopiedToItsPool) {
   Found found;
   found.patch({1}, {R"({"machine": {"nodeLabels": {"fast": "yes"}}})"});
   const Adoption adoption = adoption_of(found.cluster, found.host);
@@ -237,7 +237,7 @@ TEST(Adoption, GivesNoNodeTheSettingOfAnother) {
   EXPECT_NE(adoption.obstacles[0].reason.find("machine.nodeLabels.fast of lab-worker-01. "), std::string::npos);
 }
 
-TEST(Adoption, GivesEachNodeTheNumberInTheNameOfItsVmAndTheOthersWhatIsLeft) {
+TEST(Adoption, NodesKeepTheNumberInTheirVmNameOrGetAFreeOne) {
   const std::vector<std::pair<std::vector<std::string>, std::vector<std::string>>> rows{
       {{"lab-worker-01", "lab-worker-04"}, {"lab-worker-01", "lab-worker-04"}},
       {{"k8s-worker-a", "K8S Worker B"}, {"lab-worker-01", "lab-worker-02"}},
@@ -313,7 +313,7 @@ std::vector<Obstacle> obstacles_with_ways_out() {
   };
 }
 
-TEST(Adoption, NamesEachObstacleWithItsWayOut) {
+TEST(Adoption, EachObstacleSaysHowToRemoveIt) {
   for (const Obstacle& row : obstacles_with_ways_out()) {
     Found found;
     row.change(found);
@@ -329,7 +329,7 @@ ClusterSpec file_for(const FoundCluster& cluster) {
   return *load_cluster_spec(file_of(cluster), {"cluster.yaml"}).spec;
 }
 
-TEST(Adoption, MarksOneVmAfterTheOtherAndGoesOnWhereItWasCutOff) {
+TEST(Adoption, AnInterruptedAdoptionMarksOnlyTheRemainingVms) {
   Found found;
   found.node(0).talos.hostname = "talos-4xk-9fz";
   const ClusterSpec wanted = file_for(found.cluster);
@@ -347,7 +347,7 @@ TEST(Adoption, MarksOneVmAfterTheOtherAndGoesOnWhereItWasCutOff) {
   EXPECT_EQ(make_release_plan(wanted, seen).actions.size(), 3U);
 }
 
-TEST(Adoption, GivesNothingBackWhileTheClusterHasAVmThatTbxMade) {
+TEST(Adoption, UndoIsRefusedWhileTheClusterHasAVmThatTbxMade) {
   Found found;
   const ClusterSpec wanted = file_for(found.cluster);
   Observed seen;

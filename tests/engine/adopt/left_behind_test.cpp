@@ -1,4 +1,4 @@
-// What scripts left behind, and what only seems so: nothing counts that may still serve somebody.
+// Tests which leftovers of scripts tbx reports. Nothing that may still be in use counts as a leftover.
 #include <gtest/gtest.h>
 
 #include <functional>
@@ -11,7 +11,7 @@ namespace {
 
 struct Row {
   std::vector<std::string> happened;
-  std::function<void(ScriptCluster&)> but;  ///< what else the look says
+  std::function<void(ScriptCluster&)> but;  ///< a further change to the facts of the look
   std::vector<std::string> left;
 };
 
@@ -44,15 +44,15 @@ std::vector<Row> rows() {
       {{"foreign-machine build-server", "delete-machine build-server"}, {}, {}},
       {{"delete-machine lab-cp-03"}, {}, {member + gone, node + gone, disk}},
       {{"delete-machine lab-cp-03"}, forget_nodes, {member + gone, disk}},
-      // It may be the VM that did not answer.
+      // The member may belong to the VM that did not answer.
       {{"delete-machine lab-cp-03"},
        [](ScriptCluster& world) { forget_nodes(world), add_silent_machine(world); },
        {disk}},
       {{"delete-machine lab-cp-03"}, on_a_switch_for_all, {member + elsewhere, node + elsewhere, disk}},
-      // Somebody makes the VM anew, and may want its disk.
+      // Somebody is recreating the VM, and may want its disk.
       {{"delete-machine lab-worker-02", "foreign-machine lab-worker-02"}, {}, {worker}},
       {{"delete-machine lab-worker-02", "clean-up lab"}, {}, {}},
-      // Without a majority of its members etcd removes none, and there is no API.
+      // Without a quorum, etcd can't remove members, and the API is down.
       {{"delete-machine lab-cp-02", "delete-machine lab-cp-03"},
        {},
        {"No VM uses the disk lab-cp-02. It may still hold data from pods.", disk,
@@ -60,7 +60,7 @@ std::vector<Row> rows() {
   };
 }
 
-TEST(LeftBehindByScripts, IsOnlyWhatNobodyNeeds) {
+TEST(LeftBehindByScripts, ReportsOnlyLeftoversThatNobodyNeeds) {
   for (const Row& row : rows()) {
     ScriptCluster world;
     world.happen(row.happened);
@@ -73,7 +73,7 @@ TEST(LeftBehindByScripts, IsOnlyWhatNobodyNeeds) {
   }
 }
 
-TEST(LeftBehindByScripts, IsALineOfTheHostsFileOnceTheSwitchHasMoved) {
+TEST(LeftBehindByScripts, ReportsAHostsLineOnceTheSwitchHasMoved) {
   ScriptCluster world;
   const ScriptHosts lines = world.found.traces.hosts.at(0);
   const auto count = [&] {

@@ -1,5 +1,5 @@
-// Clusters that tbx adopt does not take over: what is found, what it says, and that nothing stands in the way any more
-// once somebody has done so.
+// Tests the clusters that tbx adopt refuses: the situation, the advice, and that following the advice removes the
+// obstacle.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,16 +16,16 @@ using Verbs = std::vector<std::string>;
 struct Row {
   const char* found;
   Verbs happened;
-  std::function<void(FoundCluster&, HostState&)> but;  ///< what the look says that no verb can bring about
+  std::function<void(FoundCluster&, HostState&)> but;  ///< changes facts that no verb can change
   const char* says;
-  Verbs next;  ///< what the user does; he also undoes `but`
+  Verbs next;  ///< what the user does next, besides undoing `but`
 };
 
 void set_all(FoundCluster& cluster, const std::string& path, const std::string& value) {
   for (FoundNode& node : cluster.nodes) node.running[path] = value;
 }
 
-/// As if a VM of the cluster did not answer.
+/// Makes it look as if this VM of the cluster did not answer.
 Machine& lose(FoundCluster& cluster, HostState& host, const std::string& name) {
   std::erase_if(cluster.nodes, [&](const FoundNode& node) { return node.machine.name == name; });
   return *std::ranges::find(host.machines, name, &Machine::name);
@@ -157,7 +157,7 @@ std::vector<Row> about_clusters() {
   };
 }
 
-/// All that adopt says against it, as somebody knows his VMs.
+/// All objections of tbx adopt, with the nodes named by their VMs.
 std::string told(const ScriptCluster& world, const FoundCluster& cluster, const HostState& host) {
   std::string text;
   for (const Refusal& refusal : adoption_of(cluster, host).obstacles) text += refusal.reason + "\n";
@@ -176,7 +176,7 @@ void expect_way_out(const Row& row) {
   EXPECT_EQ(told(world, world.clusters().front(), world.host), "") << row.found;
 }
 
-TEST(RefusedAdoptions, EachHaveAWayOut) {
+TEST(RefusedAdoptions, FollowingTheAdviceRemovesEachObstacle) {
   for (const Row& row : about_machines()) expect_way_out(row);
   for (const Row& row : about_etcd()) expect_way_out(row);
   for (const Row& row : about_clusters()) expect_way_out(row);

@@ -1,4 +1,4 @@
-// What of a look may lie in a public repository.
+// Tests which facts of a look may go into a public repository.
 #include "engine/facts/shareable.h"
 
 #include <algorithm>
@@ -23,7 +23,7 @@ Machine machine_of(const std::string& name, const std::string& cluster) {
   return machine;
 }
 
-TEST(Shareable, HoldsNothingOfOthersButWhatAPlanNeeds) {
+TEST(Shareable, SharedFactsHideForeignVmsExceptWhatAPlanNeeds) {
   const ClusterSpec wanted = test::small_cluster(1, 2);
   Observed found = test::converged_world(wanted);
   test::lose_machine(found, "demo-worker-02", false);

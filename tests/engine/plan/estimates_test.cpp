@@ -1,4 +1,4 @@
-// How long a plan is going to take, and that it is not long.
+// Tests the estimates of a plan's duration, and that the examples are quick.
 #include <gtest/gtest.h>
 
 #include "engine/plan/schedule.h"
@@ -14,7 +14,7 @@ namespace {
 using test::plan_of;
 using Seconds = std::vector<double>;
 
-TEST(Estimates, CountAWaitFromWhenItsPodsStart) {
+TEST(Estimates, TheWaitForAReleaseCountsFromTheStartOfItsPods) {
   // The pods start with the first Ready node, after 30 s; the pool and the last node only have to be there by the end.
   const Plan plan =
       plan_of({AwaitNode{"a"}, InstallRelease{"traefik"}, AwaitTalos{"b"}, AwaitNode{"b"}, AwaitRelease{"traefik"}},
@@ -22,7 +22,7 @@ TEST(Estimates, CountAWaitFromWhenItsPodsStart) {
   EXPECT_EQ(estimated_seconds(plan), (Seconds{30, 10, 75, 30, 5}));
 }
 
-TEST(Estimates, CountTheWholeWaitWhereNothingPassedBefore) {
+TEST(Estimates, AWaitRightAfterTheInstallGetsItsFullEstimate) {
   const Plan plan = plan_of({InstallRelease{"traefik"}, AwaitRelease{"traefik"}}, {{0, 1}});
   EXPECT_EQ(estimated_seconds(plan), (Seconds{10, 60}));
 }
@@ -33,7 +33,7 @@ ClusterSpec example(const std::string& name) {
   return masked(*loaded.spec, nullptr);
 }
 
-/// An empty host with all that `tbx fetch` puts there.
+/// An empty host that has every image which `tbx fetch` downloads.
 Observed host_with_images(const ClusterSpec& spec) {
   Observed found = test::empty_host();
   for (const Action& action : make_fetch_plan(spec, found).actions) {
@@ -50,7 +50,7 @@ void expect_short(const Plan& plan, double most_seconds) {
   EXPECT_LT(simulated_makespan(plan), 1.01 * bound) << plan.cluster;
 }
 
-TEST(Estimates, OfTheExamplesAreShortAndTheScheduleKeepsThem) {
+TEST(Estimates, ExamplePlansAreShortAndScheduledNearTheLowerBound) {
   for (const char* name : {"sandbox", "ha"}) {
     const ClusterSpec spec = example(name);
     expect_short(make_plan(spec, test::empty_host()), 280);
@@ -58,7 +58,7 @@ TEST(Estimates, OfTheExamplesAreShortAndTheScheduleKeepsThem) {
   }
 }
 
-TEST(Estimates, TellHowMuchComesDownTheLine) {
+TEST(Estimates, EstimatesTheDownloadSizeWithAndWithoutFetchedImages) {
   const ClusterSpec spec = example("sandbox");
   EXPECT_NEAR(megabytes_to_come(make_plan(spec, test::empty_host())), 1750, 100);
   EXPECT_EQ(megabytes_to_come(make_plan(spec, host_with_images(spec))), 0);

@@ -1,4 +1,4 @@
-// What is known of etcd's data, and when etcd may be bootstrapped: once.
+// Tests what tbx knows about etcd's data, and that it bootstraps etcd only once.
 #include "engine/rules/bootstrap_rules.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +15,7 @@ using test::machine_named;
 constexpr const char* first = "demo-cp-01";
 constexpr const char* second = "demo-cp-02";
 
-/// Three control planes and a worker that run, know their configs, and have no etcd yet. Talos says so.
+/// Three control planes and a worker that run with their configs. Talos reports that they have no etcd data yet.
 Observed before_the_bootstrap() {
   Observed found = test::converged_world(test::small_cluster(3, 1));
   found.etcd = {};
@@ -38,11 +38,11 @@ Observed while_the_second_says_nothing() {
   return found;
 }
 
-TEST(EtcdPhase, IsTheBeginningWhenEveryControlPlaneDeniesData) {
+TEST(EtcdPhase, EtcdWasNeverBootstrappedIfNoControlPlaneHasData) {
   EXPECT_EQ(phase_of(before_the_bootstrap()), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, DoesNotAskWorkers) {
+TEST(EtcdPhase, ASilentWorkerDoesNotAffectTheEtcdPhase) {
   Observed found = before_the_bootstrap();
   found.talos["demo-worker-01"] = {};
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
@@ -56,14 +56,14 @@ TEST(EtcdPhase, CountsADiskOfAControlPlaneThatTheFileDoesNotName) {
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown);
 }
 
-TEST(EtcdPhase, IsNotKnownWhileOneThatWasStartedSaysNothing) {
+TEST(EtcdPhase, ThePhaseIsUnknownWhileABootedControlPlaneIsSilent) {
   Observed found = while_the_second_says_nothing();
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown);
   disk_named(found, second).was_booted = false;
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped) << "a disk that was never started is empty";
 }
 
-TEST(EtcdPhase, TakesADiskOfSomebodyElseForNoneOfOurs) {
+TEST(EtcdPhase, AForeignDiskDoesNotCountAsEtcdData) {
   Observed found = while_the_second_says_nothing();
   disk_named(found, second).mark = {};
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
@@ -87,7 +87,7 @@ TEST(EtcdPhase, KnowsThatAMachineWithoutAConfigHasNoData) {
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, IsAsleepWhenMarksSpeakOfDataOnAMachineThatIsOff) {
+TEST(EtcdPhase, EtcdIsAsleepIfAMarkedControlPlaneIsOff) {
   for (const bool on_disk : {true, false}) {
     Observed found = while_the_second_says_nothing();
     Mark& mark = on_disk ? disk_named(found, second).mark : machine_named(found, second).mark;
@@ -101,7 +101,7 @@ TEST(EtcdPhase, IsAsleepWhenMarksSpeakOfDataOnAMachineThatIsOff) {
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown) << "nothing speaks of data on the disk that is left";
 }
 
-TEST(Bootstrap, IsRememberedByOneMarkOnAMachineOrADisk) {
+TEST(Bootstrap, OneMarkOnAMachineOrADiskRecordsTheBootstrap) {
   const ClusterSpec wanted = test::small_cluster(3, 1);
   Observed on_machine = before_the_bootstrap();
   machine_named(on_machine, second).mark.bootstrap = BootstrapMark::bootstrapped;
@@ -113,13 +113,13 @@ TEST(Bootstrap, IsRememberedByOneMarkOnAMachineOrADisk) {
   EXPECT_EQ(phase_of(on_disk), EtcdPhase::lost);
 }
 
-/// The rule that objects; empty: none does.
+/// The rule that refuses a bootstrap on this node; empty if none does.
 std::string rule_on_bootstrap(const Observed& found, const char* node) {
   const Verdict verdict = refuse(BootstrapEtcd{node}, test::small_cluster(3, 1), found, Purpose::converge);
   return verdict ? verdict->rule : "";
 }
 
-TEST(Bootstrap, BeginsOnTheFirstControlPlaneWhateverItSaysOfItself) {
+TEST(Bootstrap, OnlyTheFirstControlPlaneMayBootstrapWhateverItReports) {
   Observed found = before_the_bootstrap();
   EXPECT_EQ(rule_on_bootstrap(found, first), "");
   EXPECT_EQ(rule_on_bootstrap(found, second), "bootstrap-once");
@@ -129,7 +129,7 @@ TEST(Bootstrap, BeginsOnTheFirstControlPlaneWhateverItSaysOfItself) {
   EXPECT_EQ(rule_on_bootstrap(found, first), "");
 }
 
-TEST(Bootstrap, WaitsUntilTheOthersSayThatTheyHaveNoData) {
+TEST(Bootstrap, NoBootstrapUntilTheOtherControlPlanesReportNoData) {
   Observed found = while_the_second_says_nothing();
   EXPECT_EQ(rule_on_bootstrap(found, first), "unknown-is-not-absent");
   found = before_the_bootstrap();
@@ -137,7 +137,7 @@ TEST(Bootstrap, WaitsUntilTheOthersSayThatTheyHaveNoData) {
   EXPECT_EQ(rule_on_bootstrap(found, first), "bootstrap-once");
 }
 
-TEST(Bootstrap, GoesOnWhereAMarkSaysThatItBegan) {
+TEST(Bootstrap, AnInterruptedBootstrapResumesOnTheMarkedNode) {
   Observed found = before_the_bootstrap();
   machine_named(found, second).mark.bootstrap = BootstrapMark::bootstrapping;
   EXPECT_EQ(rule_on_bootstrap(found, second), "");

@@ -1,4 +1,4 @@
-// The arithmetic of etcd's membership: what may come, go, and be away for a while, and what is said about it.
+// Tests etcd's quorum arithmetic: when a member may join, leave or pause, and the explanation.
 #include "engine/rules/etcd_quorum.h"
 
 #include <gtest/gtest.h>
@@ -6,7 +6,8 @@
 namespace tbx {
 namespace {
 
-/// "+" a healthy voter, "-" one that is not, "l" a learner; the first healthy one leads. Nodes and IDs are a, b, c …
+/// Builds an etcd from one letter per member: "+" is a healthy voter, "-" an unhealthy one, "l" a learner. The first
+/// healthy voter leads. The nodes are named a, b, c …
 EtcdState etcd_of(std::string_view members) {
   EtcdState etcd;
   etcd.presence = Presence::present;
@@ -22,7 +23,7 @@ EtcdState etcd_of(std::string_view members) {
 
 std::string text_of(const QuorumAnswer& answer) { return (answer.allows ? "yes, " : "no, ") + answer.why; }
 
-TEST(EtcdQuorum, IsMoreThanHalfOfTheVoters) {
+TEST(EtcdQuorum, AQuorumIsMoreThanHalfOfTheVoters) {
   for (const auto& [voters, quorum, tolerated] :
        {std::tuple{1, 1, 0}, std::tuple{2, 2, 0}, std::tuple{3, 2, 1}, std::tuple{4, 3, 1}, std::tuple{5, 3, 2}}) {
     EXPECT_EQ(quorum_of(voters), quorum) << voters;
@@ -34,11 +35,11 @@ TEST(EtcdQuorum, IsMoreThanHalfOfTheVoters) {
   EXPECT_EQ(arithmetic(0, 1), "0 -> 1 member, tolerates 0 failures");
 }
 
-TEST(EtcdQuorum, CountsNoLearner) {
+TEST(EtcdQuorum, LearnersDoNotCountAsVoters) {
   EXPECT_EQ(count_voters(etcd_of("++-l")), (VoterCount{.voters = 3, .healthy = 2, .learners = 1}));
 }
 
-TEST(EtcdQuorum, AMemberWithoutALeaderTellsOfItselfAlone) {
+TEST(EtcdQuorum, TheMemberListIsIncompleteWithoutALeader) {
   EXPECT_TRUE(tells_of_all_members(etcd_of("++")));
   EXPECT_FALSE(tells_of_all_members(etcd_of("--")));
   EtcdState unread = etcd_of("++");
@@ -46,7 +47,7 @@ TEST(EtcdQuorum, AMemberWithoutALeaderTellsOfItselfAlone) {
   EXPECT_FALSE(tells_of_all_members(unread));
 }
 
-TEST(EtcdQuorum, AMemberIsAddedWhenAllAreHealthyAndNoneStillLearns) {
+TEST(EtcdQuorum, AMemberMayJoinOnlyIfAllAreHealthyAndNoneIsALearner) {
   EXPECT_EQ(text_of(may_add(etcd_of("++"))),
             "yes, 2 -> 3 members, tolerates 1 failure: 2 of 2 members are healthy, none is a learner, and all have the "
             "same member list");
@@ -73,7 +74,7 @@ TEST(EtcdQuorum, NothingChangesWhileTheMembersCanNotBeReadOrDisagree) {
   }
 }
 
-TEST(EtcdQuorum, AMemberGoesWhenThoseThatStayHaveAQuorum) {
+TEST(EtcdQuorum, AMemberMayLeaveIfTheRestKeepAQuorum) {
   EXPECT_EQ(text_of(may_remove(etcd_of("+++"), "id-a")),
             "yes, 3 -> 2 members, tolerates 0 failures: 2 of the 2 members that stay are healthy, and 2 are needed");
   EXPECT_EQ(text_of(may_remove(etcd_of("++"), "b")),
@@ -86,7 +87,7 @@ TEST(EtcdQuorum, AMemberGoesWhenThoseThatStayHaveAQuorum) {
   EXPECT_EQ(text_of(may_remove(etcd_of("+--"), "id-b")), "no, only 1 of 3 etcd members is healthy, and 2 are needed");
 }
 
-TEST(EtcdQuorum, ALearnerAndOneThatIsGoneAlreadyAreInNobodysWay) {
+TEST(EtcdQuorum, RemovingALearnerOrAnUnlistedMemberIsAllowed) {
   EXPECT_EQ(text_of(may_remove(etcd_of("++l"), "id-c")), "yes, the member is a learner, which has no vote");
   EXPECT_EQ(text_of(may_remove(etcd_of("++"), "id-x")), "yes, the member is no longer on etcd's list");
   EtcdState nameless = etcd_of("++");
@@ -107,7 +108,7 @@ TEST(EtcdQuorum, AMemberMayBeAwayWhileTheOthersHaveAQuorum) {
             "yes, a is the only member: etcd stops while a restarts, and keeps its data");
 }
 
-TEST(EtcdQuorum, EtcdDoesNotCountOnOneThatIsSickOrLearnsOrIsNoMember) {
+TEST(EtcdQuorum, UnhealthyMembersLearnersAndNonMembersMayPause) {
   for (const char* node : {"c", "d", "x"}) {
     EXPECT_EQ(text_of(may_pause(etcd_of("++-l"), node)),
               std::string("yes, ") + node + " is not a healthy voting member of etcd, so etcd does not need it");

@@ -1,5 +1,5 @@
-// What the rules say of each guarded op, word for word, as facts change one by one: judgements.txt.
-// TBX_ACCEPT=1 writes it anew; read what changed. Where a change is not in the file, the answer is as without it.
+// Compares the rules' exact answers for each guarded op with judgements.txt, changing one fact at a time. The file
+// omits changes that leave the answer as it is. TBX_ACCEPT=1 rewrites the file; read the diff afterwards.
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -19,13 +19,13 @@ namespace {
 constexpr const char* third = "demo-cp-03";
 constexpr const char* worker = "demo-worker-01";
 
-/// One fact that is otherwise than in the world in which the cluster is as its file says. `node` is the op's.
+/// Changes one fact of a cluster that matches its file. `node` is the op's node.
 struct Change {
   const char* name;
   void (*make)(Observed& found, const std::string& node);
 };
 
-// Where there is none, a change is made to one that belongs to nobody.
+// If the node has no machine, the change goes to a dummy.
 
 Machine& machine(Observed& found, const std::string& node) {
   static Machine none;
@@ -323,7 +323,7 @@ std::string answer(const Case& asked, const Change* change) {
                            : text + "allowed\n";
 }
 
-/// The lines of `from` that `other` has not, each behind `sign`.
+/// The lines of `from` that `other` lacks, each prefixed with `sign`.
 std::string only_in(const std::string& from, const std::string& other, char sign) {
   const std::vector<std::string_view> others = split_lines(other);
   std::string text;
@@ -333,14 +333,14 @@ std::string only_in(const std::string& from, const std::string& other, char sign
   return text;
 }
 
-/// How it is judged, and what becomes of that with each change that makes a difference.
+/// The judgement of the case, followed by the effect of each change that alters it.
 std::string text_of(const Case& asked, const std::vector<Change>& changes) {
   const std::string as_it_is = answer(asked, nullptr);
   std::string text = asked.name + std::string("\n") + only_in(as_it_is, "", ' ');
   for (const Change& change : changes) {
     const std::string otherwise = answer(asked, &change);
     if (otherwise == as_it_is) continue;
-    // Of one that is refused now, only why.
+    // If the verdict changed, show only the new lines.
     const bool ends_alike = split_lines(otherwise).back() == split_lines(as_it_is).back();
     text += fmt::format("  {}\n{}{}", change.name, ends_alike ? only_in(as_it_is, otherwise, '-') : "",
                         only_in(otherwise, as_it_is, '+'));
@@ -365,7 +365,7 @@ std::string written() {
   return text;
 }
 
-TEST(Judgements, AreAsWritten) {
+TEST(Judgements, TheRulesAnswerAsTheGoldenFileSays) {
   const std::filesystem::path file = std::filesystem::path(test::source_root()) / "tests/engine/rules/judgements.txt";
   if (std::getenv("TBX_ACCEPT") != nullptr) {
     std::ofstream(file, std::ios::binary) << written();

@@ -1,4 +1,4 @@
-// What is said to somebody whose etcd has no quorum: what is left of it, and the way out.
+// Tests the message about an etcd without a quorum: which members are left, and how to recover.
 #include "engine/rules/lost_quorum.h"
 
 #include <gtest/gtest.h>
@@ -23,7 +23,7 @@ Observed without_quorum() {
   return found;
 }
 
-TEST(LostQuorum, IsToldWithTheMachinesThatAreGoneOrOff) {
+TEST(LostQuorum, TheMessageNamesControlPlanesThatAreGoneOrOff) {
   Observed found = without_quorum();
   test::lose_machine(found, "demo-cp-01", true);
   test::switch_off(found, "demo-cp-02");
@@ -33,7 +33,7 @@ TEST(LostQuorum, IsToldWithTheMachinesThatAreGoneOrOff) {
       << text;
 }
 
-TEST(LostQuorum, NamesTheControlPlaneThatAnswersForItsData) {
+TEST(LostQuorum, TheAdviceNamesAControlPlaneThatStillHasEtcdData) {
   Observed found = without_quorum();
   EXPECT_TRUE(contains(told(found), "the newest etcd data is on demo-cp-01"));
   found.talos["demo-cp-01"].etcd_data = Presence::absent;

@@ -1,4 +1,4 @@
-// Members of etcd that restart while nobody else could lead, or nobody leads at all.
+// Tests whether an etcd member may restart while no other member could lead, or while etcd has no leader.
 #include "engine/rules/membership_rules.h"
 
 #include <gtest/gtest.h>
@@ -11,20 +11,20 @@ namespace {
 
 constexpr const char* first = "demo-cp-01";
 
-/// The rule that keeps the first control plane from being stopped; empty: none does.
+/// The rule that refuses to stop the first control plane; empty if none does.
 std::string rule_on_stop(const Observed& found, const ClusterSpec& wanted) {
   const Verdict verdict = refuse(StopMachine{first, "vm-1"}, wanted, found, Purpose::converge);
   return verdict ? verdict->rule : "";
 }
 
-TEST(MembershipRules, TheOnlyOneMayStopThoughItLeadsNobody) {
+TEST(MembershipRules, ASingleControlPlaneMayStopWithoutALeader) {
   const ClusterSpec wanted = test::small_cluster(1, 1);
   Observed found = test::converged_world(wanted);
   found.etcd.has_leader = false;
   EXPECT_EQ(rule_on_stop(found, wanted), "") << "a worker is no member that could bring a leader back";
 }
 
-TEST(MembershipRules, NoneOfSeveralStopsWhileNobodyLeads) {
+TEST(MembershipRules, NoneOfSeveralControlPlanesMayStopWithoutALeader) {
   const ClusterSpec wanted = test::small_cluster(3, 0);
   Observed found = test::converged_world(wanted);
   found.etcd.has_leader = false;

@@ -1,4 +1,4 @@
-// Which releases a cluster takes on its way: none twice, and none that is older than what runs.
+// Tests the releases that an upgrade passes through: none twice, and none older than the running one.
 #include "engine/rules/upgrade_path.h"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 namespace tbx {
 namespace {
 
-/// "talos v1.12.11, kubernetes v1.35.4"; the rule that refuses it.
+/// The hops as a text such as "talos v1.12.11, kubernetes v1.35.4", or the rule that refuses the upgrade.
 std::string path(const Releases& running, const Releases& wanted) {
   const auto hops = upgrade_path(running, wanted);
   if (!hops) return hops.error().rule;
@@ -22,19 +22,19 @@ std::string path(const Releases& running, const Releases& wanted) {
   return text;
 }
 
-TEST(ReleasePath, IsEmptyWhenNothingChangesOrIsNotKnown) {
+TEST(ReleasePath, UnchangedOrUnknownVersionsNeedNoUpgrade) {
   EXPECT_EQ(path({"v1.12.4", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "");
   EXPECT_EQ(path({"v1.12.4", ""}, {"v1.12.4", ""}), "");
   EXPECT_EQ(path({"", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "");
 }
 
-TEST(ReleasePath, PassesTheLatestPatchOfEachMinorRelease) {
+TEST(ReleasePath, APatchUpgradeOrAnUpgradeFromTheLatestPatchIsDirect) {
   EXPECT_EQ(path({"v1.11.6", "v1.34.2"}, {"v1.11.7", "v1.34.2"}), "talos v1.11.7");
   EXPECT_EQ(path({"v1.12.999", "v1.35.0"}, {"v1.13.0", "v1.35.0"}), "talos v1.13.0")
       << "what runs is newer than any patch that tbx knows";
 }
 
-TEST(ReleasePath, TakesKubernetesFirstWhereTheNextTalosWouldNotRunIt) {
+TEST(ReleasePath, UpgradesKubernetesFirstIfTheNextTalosWouldNotRunIt) {
   EXPECT_EQ(path({"v1.12.4", "v1.30.2"}, {"v1.13.0", "v1.31.0"}), "talos v1.12.12, kubernetes v1.31.0, talos v1.13.0");
 }
 
@@ -51,7 +51,7 @@ TEST(ReleasePath, SkipsNoMinorReleaseOfTalos) {
       << reason;
 }
 
-TEST(ReleasePath, SkipsNoneThatAnOlderListOfReleasesLacks) {
+TEST(ReleasePath, RefusesToSkipAReleaseThatAnOldListLacks) {
   use_releases(read_releases(make_source("old.yaml",
                                          "defaultTalos: v1.12.0\n"
                                          "talos: [{latest: v1.12.0, kubernetes: [v1.30, v1.35], etcd: v3.6}]\n"
@@ -62,7 +62,7 @@ TEST(ReleasePath, SkipsNoneThatAnOlderListOfReleasesLacks) {
   use_releases(std::nullopt);
 }
 
-TEST(ReleasePath, NeverGoesBack) {
+TEST(ReleasePath, DowngradesAreRefused) {
   EXPECT_EQ(path({"v1.13.0", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "downgrade");
   EXPECT_EQ(path({"v1.13.0", "v1.35.2"}, {"v1.13.0", "v1.35.0"}), "downgrade");
 }

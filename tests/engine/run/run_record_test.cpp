@@ -1,4 +1,4 @@
-// What can be told of a run by its journal alone.
+// Tests how a run is reconstructed from its journal alone.
 #include "engine/run/run_record.h"
 
 #include <gtest/gtest.h>
@@ -26,7 +26,7 @@ struct RunRecordTest : testing::Test {
   std::string journal = journal_header({"lab", "2026-12-24T10:00:00Z", "tbx apply lab.yaml", 4711, "pc"}) + "\n";
 };
 
-TEST_F(RunRecordTest, SaysHowFarItIs) {
+TEST_F(RunRecordTest, TheJournalGivesTheStateOfEachStep) {
   const RunRecord run = record();
   EXPECT_EQ(run.command, "tbx apply lab.yaml");
   ASSERT_EQ(run.size(), 3U);
@@ -38,7 +38,7 @@ TEST_F(RunRecordTest, SaysHowFarItIs) {
   EXPECT_FALSE(run.end);
 }
 
-TEST_F(RunRecordTest, ForeseesWhatIsToCome) {
+TEST_F(RunRecordTest, PredictsTheTimesOfRunningAndWaitingSteps) {
   RunRecord run = record();
   foresee(run, 500);
   EXPECT_EQ(run.steps[1].end, 500) << "late, so it should end at any moment";
@@ -46,7 +46,7 @@ TEST_F(RunRecordTest, ForeseesWhatIsToCome) {
   EXPECT_EQ(run.steps[2].end, 500 + run.steps[2].estimate_seconds);
 }
 
-TEST_F(RunRecordTest, KeepsOfEarlierRoundsWhatWasStarted) {
+TEST_F(RunRecordTest, KeepsOnlyTheStartedStepsOfEarlierRounds) {
   tell(ActionFailed{1, {ErrorKind::timed_out, "no answer", ""}}, 160);
   tell(ActionSkipped{2, 1}, 160);
   tell(RoundFinished{1}, 160);
@@ -59,14 +59,14 @@ TEST_F(RunRecordTest, KeepsOfEarlierRoundsWhatWasStarted) {
   EXPECT_GE(run.steps[2].start, 70);
 }
 
-TEST_F(RunRecordTest, KnowsItsEnd) {
+TEST_F(RunRecordTest, ReadsTheExitCodeAndTextOfAFinishedRun) {
   journal += run_finished_json(ExitCode::failed, "start-machine/m1: no answer", 160) + "\n";
   ASSERT_TRUE(record().end);
   EXPECT_EQ(record().end->exit_code, ExitCode::failed);
   EXPECT_EQ(record().end->text, "start-machine/m1: no answer");
 }
 
-TEST_F(RunRecordTest, ReadsWhatIsWhole) {
+TEST_F(RunRecordTest, SkipsDamagedAndUnknownJournalLines) {
   journal +=
       "{\"at_s\":110,\"event\":\"of-a-later-tbx\",\"more\":[]}\nnot even JSON\n{\"at_s\":111,\"event\":\"action-succ";
   EXPECT_EQ(record().count(StepState::running), 1U);

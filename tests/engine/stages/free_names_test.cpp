@@ -1,4 +1,4 @@
-// A node's name decides nothing where its mark tells the role: nodes that tbx did not name have any.
+// Tests that a node's role comes from its mark, not its name. Nodes that tbx did not name may have any name.
 #include <algorithm>
 #include <functional>
 #include <regex>
@@ -18,7 +18,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-/// The same world in which this control plane is called otherwise, and its marks tell its role.
+/// Renames a control plane throughout the facts, and records its role in its marks.
 Observed with_name(const Observed& found, const std::string& node, const std::string& name) {
   const std::string text = std::regex_replace(snapshot_to_json({"demo", found}), std::regex(node + "\\b"), name);
   Observed renamed = snapshot_from_json(text, "")->observed;
@@ -83,7 +83,7 @@ TEST(FreeName, AControlPlaneSleepsAfterTheWorkersAndWakesBeforeThem) {
                               "start-machine/berlin"));
 }
 
-/// All plans of a cluster as text. A name that ends in "a" is written as without it.
+/// All plans of a cluster as text, with the suffix "a" removed from the names of control planes.
 std::string plans_of(const test::AnyCase& given) {
   std::string text;
   for (const Plan& plan : {given.plan(), make_destroy_plan(given.wanted, given.found),
@@ -94,7 +94,7 @@ std::string plans_of(const test::AnyCase& given) {
   return std::regex_replace(text, free_name, "$1");
 }
 
-TBX_PROPERTY(FreeName, ChangesNoPlanOfAnyCluster, 200, ()) {
+TBX_PROPERTY(FreeName, RenamingAControlPlaneChangesNoPlan, 200, ()) {
   const test::AnyCase given = test::any_case();
   test::AnyCase free = given;
   for (const std::string node : {"demo-cp-01", "demo-cp-02", "demo-cp-03", "demo-cp-04", "demo-cp-05"}) {

@@ -1,4 +1,4 @@
-// Machines whose disk is a copy of Talos' disk image.
+// Tests the plans for disks copied from Talos' disk image, and for the ISO of container images.
 #include <algorithm>
 
 #include <gtest/gtest.h>
@@ -14,7 +14,7 @@ using Ids = std::vector<std::string>;
 
 constexpr const char* worker = "demo-worker-01";
 
-/// Its mark says that nothing but the image is on its disk, and it runs as a node of the cluster.
+/// The worker's mark says that its disk holds only the image, but the worker runs as a node of the cluster.
 Observed configured_by_hand(const ClusterSpec& spec) {
   Observed found = test::converged_world(spec);
   test::disk_named(found, worker).mark.image = "v1.12.4-amd64.vhdx";
@@ -22,12 +22,12 @@ Observed configured_by_hand(const ClusterSpec& spec) {
   return found;
 }
 
-TEST(PlanImages, ACopyThatSomebodyElseGaveAConfigIsMarkedAsBooted) {
+TEST(PlanImages, ACopiedDiskConfiguredByHandIsMarkedAsBooted) {
   const ClusterSpec spec = test::small_cluster(1, 1);
   EXPECT_EQ(startable_in(make_plan(spec, configured_by_hand(spec))), Ids{"mark-booted/demo-worker-01"});
 }
 
-TEST(PlanImages, ACopyThatANodeRunsFromIsNeverTakenAwayForTheIso) {
+TEST(PlanImages, ACopiedDiskThatANodeUsesIsNeverSwappedForTheIso) {
   ClusterSpec spec = test::small_cluster(1, 1);
   Observed found = configured_by_hand(spec);
   test::switch_off(found, worker);
@@ -37,7 +37,7 @@ TEST(PlanImages, ACopyThatANodeRunsFromIsNeverTakenAwayForTheIso) {
   EXPECT_EQ(std::ranges::count(planned, "start-machine/demo-worker-01"), 1);
 }
 
-TEST(PlanImages, ASilentCopyIsChangedToTheIsoAndSoAreTheOthers) {
+TEST(PlanImages, AllNewVmsChangeToTheIsoIfOneCopiedDiskDoesNotBoot) {
   const ClusterSpec spec = test::small_cluster(1, 1);
   Observed found = test::empty_host();
   found.host = test::converged_world(spec).host;
@@ -67,7 +67,7 @@ Observed host_with_image_cache() {
   return found;
 }
 
-/// Of a Talos that lets go of its medium.
+/// A cluster whose Talos version can unmount the ISO of container images.
 ClusterSpec cluster_with_medium(std::string_view addons = "") {
   ClusterSpec spec = test::small_cluster(1, 1, addons);
   spec.talos_version = "v1.13.6";
@@ -87,7 +87,7 @@ TEST(PlanImages, NewMachinesReadContainerImagesFromTheirDriveUntilAllIsReady) {
       << "at a start without the medium Talos would wait for it";
 }
 
-TEST(PlanImages, NoMediumLiesBesideTheIso) {
+TEST(PlanImages, AVmThatBootsFromTheIsoGetsNoImageCache) {
   ClusterSpec spec = test::small_cluster(1, 1);
   spec.starts_from_iso = true;
   const Plan plan = make_plan(spec, host_with_image_cache());
@@ -97,14 +97,14 @@ TEST(PlanImages, NoMediumLiesBesideTheIso) {
   EXPECT_EQ(startable_in(make_fetch_plan(spec, test::empty_host())), Ids{"download-image/v1.12.4-amd64"});
 }
 
-TEST(PlanImages, WhoeverHasAnImageCacheOfHisOwnKeepsIt) {
+TEST(PlanImages, ANodeWithItsOwnImageCacheGetsNoneFromTbx) {
   ClusterSpec spec = test::small_cluster(1, 0);
   spec.nodes.front().patches = {R"({"machine": {"features": {"imageCache": {"localEnabled": true}}}})"};
   const Plan plan = make_plan(spec, host_with_image_cache());
   EXPECT_EQ(std::get<CreateMachine>(test::action_in(plan, "create-machine/demo-cp-01").op).image_cache, "");
 }
 
-TEST(PlanImages, AMediumStaysInTheDriveOfANodeThatWouldHangWithoutIt) {
+TEST(PlanImages, TheImageCacheIsNotEjectedIfTalosWouldHangWithoutIt) {
   ClusterSpec spec = cluster_with_medium();
   for (const char* version : {"v1.12.12", "v1.13.5"}) {
     spec.talos_version = version;
@@ -116,7 +116,7 @@ TEST(PlanImages, AMediumStaysInTheDriveOfANodeThatWouldHangWithoutIt) {
   }
 }
 
-TEST(PlanImages, AMediumThatAnApplyLeftBehindIsStillEjected) {
+TEST(PlanImages, AnImageCacheThatAnApplyLeftBehindIsStillEjected) {
   const ClusterSpec spec = cluster_with_medium();
   Observed found = test::converged_world(spec);
   test::machine_named(found, worker).image_cache = cache;
@@ -127,7 +127,7 @@ TEST(PlanImages, AMediumThatAnApplyLeftBehindIsStillEjected) {
   EXPECT_EQ(startable_in(make_plan(spec, found)), Ids{"eject-images/demo-worker-01"});
 }
 
-TEST(PlanImages, ANodeThatWaitsForAMediumWhichIsGoneGoesOnWithoutIt) {
+TEST(PlanImages, ANodeThatWaitsForAMissingImageCacheGetsANewConfig) {
   const ClusterSpec spec = test::small_cluster(1, 1);
   Observed found = test::converged_world(spec);
   found.talos[worker].config[cache_switch] = "true";
@@ -135,7 +135,7 @@ TEST(PlanImages, ANodeThatWaitsForAMediumWhichIsGoneGoesOnWithoutIt) {
   EXPECT_EQ(startable_in(make_plan(spec, found)), Ids{"apply-config/demo-worker-01"});
 }
 
-TEST(PlanImages, FetchAsksForWhatIsNotThereYet) {
+TEST(PlanImages, FetchDownloadsOnlyMissingImages) {
   const ClusterSpec spec = test::small_cluster(1, 1, "cilium");
   Observed found = test::empty_host();
   const Plan plan = make_fetch_plan(spec, found);

@@ -1,4 +1,4 @@
-// How a cluster stops as a whole, what is planned for it while it is asleep, and how it works again.
+// Tests the plans that stop a whole cluster and wake it again, and other plans while it is asleep.
 #include <algorithm>
 
 #include <gtest/gtest.h>
@@ -50,7 +50,7 @@ struct Evening {
   Lines refused = {};
 };
 
-TEST(SleepPlan, GoesByWhatIsThere) {
+TEST(SleepPlan, StopPlansOnlyTheStepsThatTheClusterStillNeeds) {
   const std::vector<Evening> evenings{
       {"all of it is asleep", test::put_to_sleep, {}},
       {"a stop was cut off before all were marked",
@@ -99,7 +99,7 @@ TEST(SleepPlan, GoesByWhatIsThere) {
   }
 }
 
-TEST(SleepPlan, WaitsForAnEtcdThatMayComeAndForNoOther) {
+TEST(SleepPlan, StopWaitsForEtcdOnlyIfItCanReachAQuorum) {
   const ClusterSpec spec = small_cluster(3, 0);
   Observed found = converged_world(spec);
   found.etcd = {};
@@ -112,7 +112,7 @@ TEST(SleepPlan, WaitsForAnEtcdThatMayComeAndForNoOther) {
   EXPECT_EQ(sorted(startable_in(make_sleep_plan(spec, found))), (Lines{"mark-asleep/demo", "stop-machine/demo-cp-01"}));
 }
 
-TEST(SleepPlan, OfAClusterThatIsAsleepNoOtherPlanHasAnything) {
+TEST(SleepPlan, ApplyPlansNothingForASleepingCluster) {
   Observed found = converged_world(small_cluster(3, 1));
   test::put_to_sleep(found);
   for (const ClusterSpec& edited : {small_cluster(3, 1), small_cluster(1, 4, "cilium")}) {
@@ -143,7 +143,7 @@ struct Morning {
   Lines planned;
 };
 
-TEST(WakePlan, BringsBackWhatWasThereAndNothingElse) {
+TEST(WakePlan, StartRestoresWhatWasThereAndNothingElse) {
   const std::vector<Morning> mornings{
       {"all of it works", [](Observed&) {}, {}},
       {"a VM is off",
@@ -192,7 +192,7 @@ TEST(WakePlan, BringsBackWhatWasThereAndNothingElse) {
   }
 }
 
-TEST(WakePlan, LeavesEditsOfTheFileToAnApply) {
+TEST(WakePlan, StartLeavesEditsOfTheFileToAnApply) {
   const Observed found = converged_world(test::spec_from(with_dashboards));
   const ClusterSpec edited = test::spec_from(R"(apiVersion: tbx/v1
 kind: Cluster

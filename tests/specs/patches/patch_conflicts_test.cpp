@@ -1,4 +1,4 @@
-// Documents of newer releases of Talos beside the older layout, in which tbx writes and patches may, too.
+// Tests conflicts between the documents of newer Talos releases and the older layout, which tbx and patches write.
 #include <gtest/gtest.h>
 
 #include "tests/support/worlds/spec_text.h"
@@ -15,7 +15,7 @@ struct Case {
 
 std::string document(const std::string& keys) { return "{apiVersion: v1alpha1, kind: " + keys + "}"; }
 
-TEST(PatchConflicts, AreToldWithTheFieldThatHoldsTheSame) {
+TEST(PatchConflicts, AConflictNamesTheOlderFieldWithTheSameSettings) {
   for (const Case& one : std::vector<Case>{
            {document("KubeletConfig, config: {maxPods: 200}"),
             "accept KubeletConfig together with machine.kubelet, which tbx sets"},
@@ -50,7 +50,7 @@ TEST(PatchConflicts, AreToldWithTheFieldThatHoldsTheSame) {
   }
 }
 
-TEST(PatchConflicts, AreThoseOfOnePoolOnly) {
+TEST(PatchConflicts, PatchesOfDifferentPoolsDoNotConflict) {
   const std::string kubespan = "{machine: {network: {kubespan: {enabled: true}}}}";
   const std::string keys = "talos: {version: v1.14.1}\ncontrolPlane: {patches: [" + kubespan + "]}\n";
   EXPECT_EQ(problems_in(keys + "workers: {patches: [" + document("KubeSpanConfig, enabled: true") + "]}"), Lines{});

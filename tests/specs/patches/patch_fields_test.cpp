@@ -1,5 +1,4 @@
-// Patches held against the release of Talos that reads them: keys, values, documents, and what comes of an open
-// release.
+// Tests the check of a patch's keys, values and documents against its Talos release, also if the file names none.
 #include <gtest/gtest.h>
 
 #include "specs/secrets/unknown_secret.h"
@@ -15,7 +14,7 @@ struct Case {
   Lines problems;
 };
 
-/// The patch stands in line 6, from column 13 on.
+/// Each patch is in line 6, from column 13 on.
 void expect_with(const std::string& talos, const std::vector<Case>& cases) {
   for (const Case& one : cases) {
     EXPECT_EQ(problems_in("talos: {" + talos + "}\npatches: [" + one.patch + "]"), one.problems) << one.patch;
@@ -26,7 +25,7 @@ void expect_problems(const std::vector<Case>& cases) { expect_with("version: v1.
 
 std::string document(const std::string& keys) { return "{apiVersion: v1alpha1, kind: " + keys + "}"; }
 
-TEST(PatchFields, AreNamedWhereTalosHasNoSuchKeyHoweverDeep) {
+TEST(PatchFields, ReportsUnknownKeysAtAnyDepth) {
   expect_problems({
       {"{machine: {sysctl: {vm.swappiness: \"10\"}}}",
        {"6:24: error: unknown key \"sysctl\": did you mean \"sysctls\"?"}},
@@ -51,7 +50,7 @@ TEST(PatchFields, AreNamedWhereTalosHasNoSuchKeyHoweverDeep) {
   });
 }
 
-TEST(PatchFields, TakeOnlyValuesOfTheirType) {
+TEST(PatchFields, ReportsValuesOfTheWrongType) {
   expect_problems({
       {"{machine: {network: {nameservers: 1.1.1.1}}}", {"6:34: error: nameservers has to be a list, not a string"}},
       {"{machine: {network: {interfaces: {interface: eth1}}}}",
@@ -80,7 +79,7 @@ TEST(PatchFields, TakeOnlyValuesOfTheirType) {
   });
 }
 
-TEST(PatchFields, AreThoseOfTheReleaseThatReadsThem) {
+TEST(PatchFields, ChecksFieldsAgainstTheTalosReleaseOfTheFile) {
   const std::string trim = document("FilesystemTrimConfig, interval: 168h");
   expect_with("version: v1.14.1", {{trim, {}}});
   expect_with("version: v1.12.12",
@@ -96,7 +95,7 @@ TEST(PatchFields, AreThoseOfTheReleaseThatReadsThem) {
               {{"{cluster: {apiServer: {extraArgs: {a: [b, c]}}}}", {}},
                {document("VolumeConfg, name: a"),
                 {"6:36: error: Talos has no document of the kind \"VolumeConfg\": did you mean \"VolumeConfig\"?"}}});
-  // Nobody knows yet what a release after those that are described takes.
+  // tbx can't know the keys of a release newer than its table, so it only warns.
   expect_with("version: v1.15.0",
               {{"{machine: {sysctl: {a: b}}}",
                 {"5:20: warning: tbx does not know Talos 1.15 yet, and treats it like 1.14: update tbx, or set "
@@ -104,7 +103,7 @@ TEST(PatchFields, AreThoseOfTheReleaseThatReadsThem) {
                  "6:24: warning: unknown key \"sysctl\": did you mean \"sysctls\"?"}}});
 }
 
-TEST(PatchFields, AreTakenAsTalosTakesThem) {
+TEST(PatchFields, AcceptsEveryFormThatTalosAccepts) {
   expect_problems({
       {"{machine: {sysctls: {a: 1, b: true, c: null}, nodeAnnotations: {a/b: 1.10}}}", {}},
       {"{machine: {kubelet: {extraConfig: {anything: [{at: all}]}}}}", {}},
@@ -120,7 +119,7 @@ TEST(PatchFields, AreTakenAsTalosTakesThem) {
   });
 }
 
-TEST(PatchFields, SayNothingOfSecretsThatNobodyKnowsHere) {
+TEST(PatchFields, UnknownSecretsCauseNoProblems) {
   LoadOptions options;
   options.read_variable = [](const std::string&) { return std::string(unknown_secret); };
   const LoadedSpec loaded = load_keys(

@@ -1,4 +1,4 @@
-// What Talos takes from a patch, though nodes then fail at each start, never get it, or are refused as a whole.
+// Tests patches that look valid, but make nodes fail at each start, never take effect, or get the whole config refused.
 #include <gtest/gtest.h>
 
 #include "tests/support/worlds/expected_problems.h"
@@ -8,7 +8,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-TEST(PatchPitfalls, AreFilesWithWhichNoNodeStarts) {
+TEST(PatchPitfalls, ReportsFilesAndDisksThatKeepANodeFromStarting) {
   const auto file = [](const std::string& keys) { return "patches: [{machine: {files: [{" + keys + "}]}}]"; };
   expect_problems({
       {file("path: /var/etc/note, content: a"),
@@ -38,7 +38,7 @@ TEST(PatchPitfalls, AreFilesWithWhichNoNodeStarts) {
   });
 }
 
-TEST(PatchPitfalls, AreTaintsAndLabelsThatNoWorkerMaySetOnItself) {
+TEST(PatchPitfalls, WarnsOfTaintsAndLabelsThatAWorkerMayNotSetOnItself) {
   const std::string control_planes = "controlPlane: ";
   const std::string workers = "workers: ";
   const std::string taints = "{patches: [{machine: {nodeTaints: {dedicated: \"db:NoSchedule\"}}}]}";
@@ -72,7 +72,7 @@ TEST(PatchPitfalls, AreTaintsAndLabelsThatNoWorkerMaySetOnItself) {
   });
 }
 
-TEST(PatchPitfalls, AreSettingsThatTalosRefusesOnANode) {
+TEST(PatchPitfalls, ReportsSettingsThatTalosRefusesOnANode) {
   expect_problems({
       {"patches: [{machine: {kubelet: {extraConfig: {staticPodPath: /a}}}}]",
        {"5:48: error: Talos itself sets the kubelet's staticPodPath: leave it out"}},
@@ -99,7 +99,7 @@ TEST(PatchPitfalls, AreSettingsThatTalosRefusesOnANode) {
   });
 }
 
-TEST(PatchPitfalls, AreLeftOutForWorkersWhereAPatchIsForAllNodes) {
+TEST(PatchPitfalls, WorkersSkipControlPlaneSettingsInAPatchForAllNodes) {
   const ClusterSpec spec = spec_of(load_keys(R"(workers: {}
 talos: {version: v1.14.1}
 patches:

@@ -1,4 +1,5 @@
-// What is judged, and how it is told; each trouble of a host stands in tests/host/scenarios/doctor_troubles_test.cpp.
+// Tests doctor's findings and their output. tests/host/scenarios/doctor_troubles_test.cpp covers each trouble of a
+// host.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -14,7 +15,7 @@ namespace {
 
 using nlohmann::json;
 
-TEST(Findings, AreNoneByWhatIsNotKnown) {
+TEST(Findings, UnknownFactsProduceNoFindings) {
   const HostHealth nothing;
   const LocalHealth here;
   const ClusterSpec spec;
@@ -22,7 +23,7 @@ TEST(Findings, AreNoneByWhatIsNotKnown) {
   EXPECT_TRUE(findings_of({nothing, here, &spec}).empty());
 }
 
-TEST(Findings, OfALookKnowTheMemoryThatRunningVmsLeave) {
+TEST(Findings, FreeMemoryIsEstimatedFromTheRunningVms) {
   HostState host;
   host.presence = Presence::present;
   host.memory_mib = 16'384;
@@ -48,10 +49,11 @@ TEST(Findings, OfALookKnowTheMemoryThatRunningVmsLeave) {
 struct FullHost {
   std::vector<std::pair<std::string, std::string>> running;  ///< VMs of 4Gi, each with its cluster
   std::vector<std::string> wanted;                           ///< nodes of 4Gi in the file of the cluster lab
-  std::string named;  ///< the nodes that the finding tells to remove first; "others": it names none; "": no finding
+  /// The nodes that the finding says to remove first; "others" if it names none, and "" if there is no finding.
+  std::string named;
 };
 
-TEST(Findings, NameTheNodesOfARenamedPoolThatHoldTheMemory) {
+TEST(Findings, TheMemoryFindingNamesOldNodesOfARenamedPool) {
   const std::vector<FullHost> hosts{
       {{{"lab-web-01", "lab"}, {"lab-web-02", "lab"}}, {"lab-shop-01", "lab-shop-02"}, "lab-web-01, lab-web-02"},
       {{{"lab-cp-01", "lab"}, {"lab-web-01", "lab"}}, {"lab-cp-01", "lab-shop-01", "lab-shop-02"}, "lab-web-01"},
@@ -86,13 +88,13 @@ TEST(Findings, NameTheNodesOfARenamedPoolThatHoldTheMemory) {
   }
 }
 
-TEST(Findings, QuoteForPowerShellWhateverAPathHolds) {
+TEST(Findings, AnyPathIsQuotedSafelyForPowerShell) {
   EXPECT_EQ(shell_quoted("C:\\my vms"), "'C:\\my vms'");
   EXPECT_EQ(shell_quoted("it's; $x"), "'it''s; $x'");
   EXPECT_EQ(shell_quoted("\xE2\x80\x99"), "'\xE2\x80\x99\xE2\x80\x99'") << "a quote for PowerShell, too";
 }
 
-TEST(Findings, ComparePathsAsWindowsDoes) {
+TEST(Findings, PathsAreComparedAsWindowsComparesThem) {
   EXPECT_TRUE(lies_in("c:/windows/System32", "C:\\Windows"));
   EXPECT_TRUE(lies_in("C:\\Windows\\", "C:\\Windows"));
   EXPECT_FALSE(lies_in("C:\\Windows.old", "C:\\Windows"));
@@ -116,7 +118,7 @@ Diagnosis one_of_each() {
           .tools = {{"talosctl", "v1.13.2", ""}, {"kubectl", "", "kubectl is not there"}, {"helm", "v3.19.0", ""}}};
 }
 
-TEST(Findings, AreToldWithTheCommandInALineOfItsOwn) {
+TEST(Findings, TheTextShowsEachCommandOnItsOwnLine) {
   EXPECT_EQ(diagnosis_to_text(one_of_each(), {.width = 60, .colour = false, .ascii = true}),
             "Found 1 problem that stops tbx apply, and 1 warning.\n"
             "\n"
@@ -139,7 +141,7 @@ TEST(Findings, AreToldWithTheCommandInALineOfItsOwn) {
   EXPECT_EQ(diagnosis_to_text({}, {}), "No problems found: tbx apply can start.\n");
 }
 
-TEST(Findings, AsJsonHaveAllThatTheSchemaWantsAndNothingElse) {
+TEST(Findings, TheJsonHasExactlyTheFieldsOfTheSchema) {
   const json schema = json::parse(std::ifstream(test::source_root() + "/schemas/doctor.schema.json"));
   const auto expect_fits = [](const json& value, const json& wanted) {
     EXPECT_EQ(value.size(), wanted.at("properties").size());
