@@ -116,7 +116,7 @@ Status judge(const Answer& answer, const Receiver& receiver) {
     const std::string wait =
         answer.retry_after_seconds > 0 ? " for " + duration_text(answer.retry_after_seconds) : " for a while";
     return failure(ErrorKind::busy,
-                   fmt::format("{} has reached its rate limit, and accepts no more messages for now{}", host, wait));
+                   fmt::format("{} has reached its rate limit, and accepts no more messages{}", host, wait));
   }
   if (answer.status >= 500 || answer.status == 408) {
     return failure(ErrorKind::unreachable, fmt::format("{} can't accept messages now: {}", host, status));

@@ -108,7 +108,7 @@ TEST_F(Deliver, SaysWhatToDoAboutEachRefusal) {
   } rows[] = {
       {answer(204, "", ""), ""},
       {answer(429, "Retry-After: 30\r\n", "rate_limited"),
-       "busy: 127.0.0.1 has reached its rate limit, and accepts no more messages for now for 30 s"},
+       "busy: 127.0.0.1 has reached its rate limit, and accepts no more messages for 30 s"},
       {answer(400, "", "invalid_blocks"), "rejected: 127.0.0.1 refused the message: HTTP 400, invalid_blocks"},
       {answer(404, "", R"({"message": "Unknown Webhook", "code": 10015})"),
        "rejected: 127.0.0.1 does not accept messages at this address (HTTP 404, Unknown Webhook). Create a new "
