@@ -1,4 +1,4 @@
-// What the words after a command mean to it.
+// Turns the words after a command into that command's arguments.
 #pragma once
 
 #include <string>
@@ -12,10 +12,10 @@
 
 namespace tbx {
 
-/// Or what is wrong with them, in a sentence.
+/// The error says in one sentence what is wrong with the words.
 tl::expected<Arguments, std::string> arguments_of(const CommandInfo& command, const ParsedWords& words);
 
-/// Those of a list such as `lab-worker-01,lab-worker-02`.
+/// Splits a list such as `lab-worker-01,lab-worker-02` into its names.
 std::vector<std::string> names_in(std::string_view list);
 
 }  // namespace tbx

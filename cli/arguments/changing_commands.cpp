@@ -17,12 +17,19 @@ CommandInfo apply_command() {
                        .help = "the cluster's YAML file [the one in this folder], or a plan that tbx plan -o saved"}},
       .options = with_sim(
           {yes_option,
-           {"--max-rounds", "", "N", ValueKind::number, "plan and execute at most N times, then give up"},
-           {"--parallel", "", "N", ValueKind::number, "run at most N actions at once"},
-           {"--replace", "", "NODE", ValueKind::text, "replace this node, even if it is healthy; several: NODE,NODE"},
+           {.name = "--max-rounds",
+            .value = "N",
+            .kind = ValueKind::number,
+            .help = "plan and execute at most N times, then give up"},
+           {.name = "--parallel", .value = "N", .kind = ValueKind::number, .help = "run at most N actions at once"},
+           {.name = "--replace",
+            .value = "NODE",
+            .help = "replace this node, even if it is healthy; several: NODE,NODE"},
            at_most_option,
-           {"--report", "", "FILE", ValueKind::file,
-            "write a page for the browser to FILE, with the result and the state of the cluster"},
+           {.name = "--report",
+            .value = "FILE",
+            .kind = ValueKind::file,
+            .help = "write a page for the browser to FILE, with the result and the state of the cluster"},
            events_option}),
       .examples = {{"tbx apply cluster.yaml", "shows the plan, then asks"},
                    {"tbx apply plan.json --yes", "applies exactly the plan that was reviewed"},
@@ -60,23 +67,23 @@ CommandInfo stop_command() {
 }
 
 CommandInfo start_command() {
-  return {
-      .name = "start",
-      .group = change_group,
-      .purpose =
-          "Start the cluster after tbx stop, and wait until etcd, Kubernetes, the nodes and the routes are ready. "
-          "tbx start does not apply changes of the cluster file: for that, run tbx apply afterwards.",
-      .positionals = {spec_argument},
-      .options = with_sim(
-          {{"--yes", "-y", "", ValueKind::text, "do not ask before recreating a VM that was deleted"}, events_option}),
-      .examples = {{"tbx start cluster.yaml", "also works after a restart of Windows"},
-                   {"tbx start cluster.yaml --sim world.json", "in a rehearsal"}},
-      .exits = {{ExitCode::done, "the cluster runs"},
-                exit_action_failed,
-                exit_refused,
-                exit_unobservable,
-                exit_not_converged,
-                exit_interrupted}};
+  return {.name = "start",
+          .group = change_group,
+          .purpose =
+              "Start the cluster after tbx stop, and wait until etcd, Kubernetes, the nodes and the routes are ready. "
+              "tbx start does not apply changes of the cluster file: for that, run tbx apply afterwards.",
+          .positionals = {spec_argument},
+          .options = with_sim(
+              {{.name = "--yes", .short_name = "-y", .help = "do not ask before recreating a VM that was deleted"},
+               events_option}),
+          .examples = {{"tbx start cluster.yaml", "also works after a restart of Windows"},
+                       {"tbx start cluster.yaml --sim world.json", "in a rehearsal"}},
+          .exits = {{ExitCode::done, "the cluster runs"},
+                    exit_action_failed,
+                    exit_refused,
+                    exit_unobservable,
+                    exit_not_converged,
+                    exit_interrupted}};
 }
 
 CommandInfo destroy_command() {
@@ -145,13 +152,19 @@ CommandInfo adopt_command() {
           "name.",
       .positionals = {},
       .options = with_sim(
-          {{"--talosconfig", "", "FILE", ValueKind::file,
-            "the talosconfig that gives access to the cluster; a simulated one needs none [TALOSCONFIG, "
-            "_out/talosconfig, talosconfig or ~/.talos/config]"},
-           {"--undo", "", "SPEC", ValueKind::file,
-            "stop managing the cluster of this file, and restore the notes that its VMs had before tbx adopt"},
-           {"--yes", "-y", "", ValueKind::text,
-            "do not ask for confirmation. Without a terminal to ask in, tbx changes nothing unless you add --yes"}}),
+          {{.name = "--talosconfig",
+            .value = "FILE",
+            .kind = ValueKind::file,
+            .help = "the talosconfig that gives access to the cluster; a simulated one needs none [TALOSCONFIG, "
+                    "_out/talosconfig, talosconfig or ~/.talos/config]"},
+           {.name = "--undo",
+            .value = "SPEC",
+            .kind = ValueKind::file,
+            .help = "stop managing the cluster of this file, and restore the notes that its VMs had before tbx adopt"},
+           {.name = "--yes",
+            .short_name = "-y",
+            .help = "do not ask for confirmation. Without a terminal to ask in, tbx changes nothing unless you add "
+                    "--yes"}}),
       .examples = {{"tbx adopt", "run it in the folder that has the cluster's talosconfig"},
                    {"tbx adopt --talosconfig clusters/lab/talosconfig", ""},
                    {"tbx adopt --undo lab/cluster.yaml", ""}},

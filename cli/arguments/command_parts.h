@@ -30,20 +30,21 @@ inline const ExitInfo exit_not_converged{
     "steps are left to do: the last attempt changed nothing, or the limit of attempts was reached"};
 inline const ExitInfo exit_interrupted{ExitCode::interrupted, "interrupted"};
 
-inline const OptionInfo yes_option{"--yes", "-y", "", ValueKind::text,
-                                   "do not ask for confirmation; required without a terminal"};
-inline const OptionInfo events_option{"--events", "", "FILE", ValueKind::file,
-                                      "append each event to FILE, one JSON object a line"};
+inline const OptionInfo yes_option{
+    .name = "--yes", .short_name = "-y", .help = "do not ask for confirmation; required without a terminal"};
+inline const OptionInfo events_option{.name = "--events",
+                                      .value = "FILE",
+                                      .kind = ValueKind::file,
+                                      .help = "append each event to FILE, one JSON object a line"};
 
 inline const OptionInfo at_most_option{
-    "--at-most",
-    "",
-    "IMPACT",
-    ValueKind::choice,
-    "refuse the plan if a step has a higher impact than this: none, in-place, restart or disruptive [no limit]",
-    {"none", "in-place", "restart", "disruptive"}};
+    .name = "--at-most",
+    .value = "IMPACT",
+    .kind = ValueKind::choice,
+    .help = "refuse the plan if a step has a higher impact than this: none, in-place, restart or disruptive [no limit]",
+    .choices = {"none", "in-place", "restart", "disruptive"}};
 
-/// Adds the options that all commands share which look at a cluster: --sim and those around it.
+/// Adds --sim and its related options, which every command that inspects a cluster takes.
 std::vector<OptionInfo> with_sim(std::vector<OptionInfo> options);
 
 OptionInfo format_option(std::string_view help, std::vector<std::string_view> formats);
@@ -53,10 +54,10 @@ std::vector<CommandInfo> everyday_commands();
 std::vector<CommandInfo> changing_commands();
 std::vector<CommandInfo> tool_commands();
 
-/// Listed in the group Start.
+/// Help lists this command in the group Start.
 CommandInfo doctor_command();
 
-/// Listed in the group Change.
+/// Help lists this command in the group Change.
 CommandInfo watch_command();
 
 }  // namespace tbx

@@ -12,9 +12,9 @@ namespace tbx {
 enum class ValueKind { text, number, file, choice };
 
 struct OptionInfo {
-  std::string_view name;        ///< "--format"
-  std::string_view short_name;  ///< "-o"; may be empty
-  std::string_view value;       ///< "FILE", as help shows it; empty for a switch
+  std::string_view name;             ///< "--format"
+  std::string_view short_name = {};  ///< "-o"; may be empty
+  std::string_view value = {};       ///< "FILE", as help shows it; empty for a switch
   ValueKind kind = ValueKind::text;
   std::string_view help;
   std::vector<std::string_view> choices = {};

@@ -12,10 +12,13 @@ CommandInfo doctor_command() {
           .positionals = {{.name = "SPEC",
                            .is_required = false,
                            .help = "the cluster's YAML file; with it, tbx also checks whether this cluster fits here"}},
-          .options = with_sim({format_option("text or json [text]", {"text", "json"}),
-                               {"--report", "", "ARCHIVE", ValueKind::file,
-                                "write a .tar.gz for a bug report: the problems found, versions, logs and the state of "
-                                "the cluster. Secrets are removed, and names of people and computers are replaced"}}),
+          .options = with_sim(
+              {format_option("text or json [text]", {"text", "json"}),
+               {.name = "--report",
+                .value = "ARCHIVE",
+                .kind = ValueKind::file,
+                .help = "write a .tar.gz for a bug report: the problems found, versions, logs and the state of the "
+                        "cluster. Secrets are removed, and names of people and computers are replaced"}}),
           .examples = {{"tbx doctor", "before the first cluster"},
                        {"tbx doctor cluster.yaml", "also checks whether this cluster fits on the host"},
                        {"tbx doctor cluster.yaml --format json | ConvertFrom-Json", "for a script"},

@@ -17,9 +17,9 @@ struct ListArguments {
 
 struct AdoptArguments {
   SimArguments sim = {};
-  std::string talosconfig = {};  ///< empty: the usual places
+  std::string talosconfig = {};  ///< if empty, tbx searches the usual places
   Question question = Question::ask;
-  std::string undo = {};  ///< the file of the cluster that is given back; empty: one is taken over
+  std::string undo = {};  ///< the file of the cluster to give back; empty when tbx adopts a cluster
   bool operator==(const AdoptArguments&) const = default;
 };
 
@@ -32,7 +32,7 @@ struct KubeconfigArguments {
 };
 struct OpenArguments {
   std::string spec = {};
-  std::string route = {};  ///< a dashboard's name or a host; empty: the only one
+  std::string route = {};  ///< a dashboard's name or a host; if empty, tbx opens the only route
   SimArguments sim = {};
   bool operator==(const OpenArguments&) const = default;
 };
@@ -42,8 +42,8 @@ struct NotifyArguments {
   std::string spec = {};
   SimArguments sim = {};
   What what = list;
-  std::string kind = {};      ///< of who is added; empty: the address tells it
-  std::string receiver = {};  ///< who is removed
+  std::string kind = {};      ///< the kind of the new receiver; if empty, tbx infers it from the address
+  std::string receiver = {};  ///< the name of the receiver to remove
   bool operator==(const NotifyArguments&) const = default;
 };
 

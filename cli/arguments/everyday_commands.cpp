@@ -4,8 +4,10 @@
 namespace tbx {
 namespace {
 
-const OptionInfo sim_option{"--sim", "", "FILE", ValueKind::file,
-                            "use the simulated cluster in FILE, which tbx apply --sim FILE made"};
+const OptionInfo sim_option{.name = "--sim",
+                            .value = "FILE",
+                            .kind = ValueKind::file,
+                            .help = "use the simulated cluster in FILE, which tbx apply --sim FILE made"};
 
 CommandInfo list_command() {
   return {
@@ -31,9 +33,10 @@ CommandInfo kubeconfig_command() {
           "the cluster to your own kubeconfig, which is the first file in KUBECONFIG, or else ~/.kube/config. tbx "
           "apply then keeps the entries up to date, and tbx destroy removes them.",
       .positionals = {spec_argument},
-      .options = {{"--merge", "", "", ValueKind::text,
-                   "add the cluster to your own kubeconfig, as the current context, and print that file's path"},
-                  {"--remove", "", "", ValueKind::text, "remove the cluster from your own kubeconfig"},
+      .options = {{.name = "--merge",
+                   .help =
+                       "add the cluster to your own kubeconfig, as the current context, and print that file's path"},
+                  {.name = "--remove", .help = "remove the cluster from your own kubeconfig"},
                   sim_option},
       .examples = {{"export KUBECONFIG=$(tbx kubeconfig cluster.yaml)", "for this shell"},
                    {"$env:KUBECONFIG = tbx kubeconfig cluster.yaml", "for this PowerShell"},
@@ -71,18 +74,17 @@ CommandInfo notify_command() {
               "channel's webhook address can post to the channel, so tbx reads the address from stdin, saves it where "
               "only you can read it, and shows only the server's name.",
           .positionals = {spec_argument},
-          .options = {{"--add", "", "", ValueKind::text,
-                       "add a receiver: tbx asks for its address, or reads it from stdin"},
-                      {"--kind",
-                       "",
-                       "KIND",
-                       ValueKind::choice,
-                       "the kind of receiver, if tbx can't tell from the address; toast is a Windows notification, and "
-                       "needs no address",
-                       {"slack", "teams", "discord", "ntfy", "webhook", "toast"}},
-                      {"--remove", "", "RECEIVER", ValueKind::text,
-                       "remove the receiver with this name; tbx notify lists the names"},
-                      {"--test", "", "", ValueKind::text, "send a test message to all receivers"},
+          .options = {{.name = "--add", .help = "add a receiver: tbx asks for its address, or reads it from stdin"},
+                      {.name = "--kind",
+                       .value = "KIND",
+                       .kind = ValueKind::choice,
+                       .help = "the kind of receiver, if tbx can't tell from the address; toast is a Windows "
+                               "notification, and needs no address",
+                       .choices = {"slack", "teams", "discord", "ntfy", "webhook", "toast"}},
+                      {.name = "--remove",
+                       .value = "RECEIVER",
+                       .help = "remove the receiver with this name; tbx notify lists the names"},
+                      {.name = "--test", .help = "send a test message to all receivers"},
                       sim_option},
           .examples = {{"tbx notify cluster.yaml --add", "asks for the receiver's URL, and hides it as you type"},
                        {"tbx notify cluster.yaml --add --kind toast", "notifications on this computer"},

@@ -9,22 +9,25 @@
 
 namespace tbx {
 
-/// What to run instead of `tbx WORD`; empty: no other tool is known to have that command.
+/// Says what to run instead of `tbx WORD`. Empty if the word is no known command of another tool.
 std::string_view advice_for_command(std::string_view word);
 
-/// The same for an option of this command, as it was typed but for its value: "--auto-approve" or "-auto-approve".
+/// Says what to type instead of an unknown option. `name` is the option as typed, without its value: "--auto-approve"
+/// or "-auto-approve".
 std::string_view advice_for_option(const CommandInfo& command, std::string_view name);
 
-/// `-out=p.json` would be read as `-o ut=p.json`: says what to type instead. Empty: `word` has no such mistake.
+/// Says what to type instead of `-out=p.json`, which would be read as `-o ut=p.json`. Empty if `word` has no such
+/// mistake.
 std::string misread_option(const CommandInfo& command, std::string_view word);
 
-/// A warning where `--output` is given a format, as kubectl's `-o json` is: it writes a file of that name. Else empty.
+/// Returns a warning if `--output` gets a format, as in kubectl's `-o json`, because tbx then writes a file of that
+/// name. Empty for other values.
 std::string misread_file(const CommandInfo& command, std::string_view value);
 
 struct OtherWords {
-  std::string_view words;  ///< with spaces between them
+  std::string_view words;  ///< the words, separated by spaces
   std::string_view advice;
-  std::string_view needs = {};  ///< an option that the command has to have for this advice; empty: none
+  std::string_view needs = {};  ///< if set, the advice applies only to commands that have this option
 };
 /// One row for all words that get the same advice. The first row that fits counts.
 const std::vector<OtherWords>& other_commands();

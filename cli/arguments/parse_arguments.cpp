@@ -1,4 +1,4 @@
-// From the words of a command line to its arguments; declared in arguments.h.
+// Turns the words of a command line into its arguments; declared in arguments.h.
 #include <algorithm>
 #include <initializer_list>
 

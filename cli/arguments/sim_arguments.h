@@ -10,15 +10,15 @@ namespace tbx {
 
 /// Which systems are simulated, and where their world is kept.
 struct SimArguments {
-  std::string file = {};          ///< empty: nothing is simulated
-  bool is_from_variable = false;  ///< TBX_SIM names it, and not --sim
+  std::string file = {};          ///< the world's file; empty if nothing is simulated
+  bool is_from_variable = false;  ///< true if TBX_SIM named the file, and not --sim
   std::set<System> systems = {};
-  double pace = 0;       ///< virtual seconds a second; 0: no waiting
-  std::string log = {};  ///< where each call of what is not simulated is written; empty: nowhere
+  double pace = 0;       ///< simulated seconds per real second; 0 means no waiting
+  std::string log = {};  ///< the file that logs each call of a real system; empty for no log
   bool operator==(const SimArguments&) const = default;
 };
 
-/// The world that TBX_SIM names, for commands without --sim; empty: none.
+/// Returns the world file that TBX_SIM names, for commands without --sim. Empty if the variable is not set.
 std::string world_of_variable();
 
 }  // namespace tbx

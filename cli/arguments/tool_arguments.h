@@ -1,4 +1,4 @@
-// The command line of the commands around it all.
+// Arguments of the supporting commands: simulate, tools, fetch, doctor, world and completion.
 #pragma once
 
 #include <cstdint>
@@ -11,10 +11,10 @@ namespace tbx {
 
 struct SimulateArguments {
   std::string spec = {};
-  SimArguments sim = {};  ///< no file: from an empty host
+  SimArguments sim = {};  ///< without a file, each run starts from an empty host
   int runs = 100;
-  std::uint64_t seed = 1;  ///< of the first run; each later one takes the next
-  double faults = 0;       ///< of each kind, between 0 and 1
+  std::uint64_t seed = 1;  ///< the seed of the first run; each later run adds 1
+  double faults = 0;       ///< the probability of each kind of fault, from 0 to 1
   bool kill = false;
   bool operator==(const SimulateArguments&) const = default;
 };
@@ -28,20 +28,20 @@ struct ToolsArguments {
 struct FetchArguments {
   std::string spec = {};
   SimArguments sim = {};
-  std::string from = {};    ///< a bundle to take it from; empty: it comes down the line
-  std::string bundle = {};  ///< where to write one; empty: nowhere
+  std::string from = {};    ///< the bundle to unpack; if empty, tbx downloads everything
+  std::string bundle = {};  ///< the bundle to write; if empty, tbx writes none
   bool operator==(const FetchArguments&) const = default;
 };
 struct DoctorArguments {
-  std::string spec = {};  ///< empty: the host alone
+  std::string spec = {};  ///< if empty, tbx checks only the host
   SimArguments sim = {};
   std::string format = "text";
-  std::string report = {};  ///< where to write the archive for a bug report; empty: nowhere
+  std::string report = {};  ///< the archive to write for a bug report; if empty, tbx writes none
   bool operator==(const DoctorArguments&) const = default;
 };
 struct WorldArguments {
   std::string file = {};
-  std::vector<std::string> verb = {};  ///< with its arguments
+  std::vector<std::string> verb = {};  ///< the verb, followed by its arguments
   bool operator==(const WorldArguments&) const = default;
 };
 struct CompletionArguments {

@@ -5,22 +5,24 @@ namespace tbx {
 namespace {
 
 CommandInfo tools_command() {
-  return {.name = "tools",
-          .group = tool_group,
-          .purpose =
-              "Show which tools the cluster needs and which are installed: talosctl, kubectl and helm. With --install, "
-              "tbx downloads the matching official releases into its own folder, and runs them from there.",
-          .positionals = {spec_argument},
-          .options = with_sim(
-              {{"--install", "", "", ValueKind::text,
+  return {
+      .name = "tools",
+      .group = tool_group,
+      .purpose =
+          "Show which tools the cluster needs and which are installed: talosctl, kubectl and helm. With --install, "
+          "tbx downloads the matching official releases into its own folder, and runs them from there.",
+      .positionals = {spec_argument},
+      .options = with_sim(
+          {{.name = "--install",
+            .help =
                 "download each tool that is missing or has the wrong version; without --install, tbx downloads none"},
-               format_option("text or json [text]", {"text", "json"})}),
-          .examples = {{"tbx tools cluster.yaml", "what is needed, and what is installed"},
-                       {"tbx tools cluster.yaml --install", "downloads what is missing"}},
-          .exits = {{ExitCode::done, "all three tools are installed, in versions that fit the cluster"},
-                    {ExitCode::failed,
-                     "a tool is missing or has the wrong version, the input is wrong, or a download failed"},
-                    exit_interrupted}};
+           format_option("text or json [text]", {"text", "json"})}),
+      .examples = {{"tbx tools cluster.yaml", "what is needed, and what is installed"},
+                   {"tbx tools cluster.yaml --install", "downloads what is missing"}},
+      .exits = {
+          {ExitCode::done, "all three tools are installed, in versions that fit the cluster"},
+          {ExitCode::failed, "a tool is missing or has the wrong version, the input is wrong, or a download failed"},
+          exit_interrupted}};
 }
 
 CommandInfo fetch_command() {
@@ -33,10 +35,15 @@ CommandInfo fetch_command() {
           "carry them to a computer without a network.",
       .positionals = {spec_argument},
       .options = with_sim(
-          {{"--bundle", "", "FILE", ValueKind::file,
-            "also pack everything into this file, including talosctl, kubectl and helm"},
-           {"--from", "", "FILE", ValueKind::file,
-            "unpack a file that --bundle wrote; it contains programs, so take it only from somebody you trust"}}),
+          {{.name = "--bundle",
+            .value = "FILE",
+            .kind = ValueKind::file,
+            .help = "also pack everything into this file, including talosctl, kubectl and helm"},
+           {.name = "--from",
+            .value = "FILE",
+            .kind = ValueKind::file,
+            .help =
+                "unpack a file that --bundle wrote; it contains programs, so take it only from somebody you trust"}}),
       .examples = {{"tbx fetch cluster.yaml", "before the first apply, while you are still editing the file"},
                    {"tbx fetch cluster.yaml --bundle lab.cpio", "on a computer with a network"},
                    {"tbx fetch cluster.yaml --from lab.cpio", "on the computer without a network"}},
@@ -55,14 +62,21 @@ CommandInfo simulate_command() {
           "applies the file up to 4 times with faults, then once without. The run has converged when an apply ends "
           "with nothing left to do. After every step tbx checks that no safety rule was broken.",
       .positionals = {spec_argument},
-      .options = {{"--runs", "", "N", ValueKind::number, "how many runs [100]"},
-                  {"--seed", "", "N", ValueKind::number, "random seed of the first run; each next run adds 1 [1]"},
-                  {"--faults", "", "RATE", ValueKind::number,
-                   "probability, from 0 to 1, of each kind of fault: an action fails, an answer is lost, a check of "
-                   "the cluster fails, a machine loses its power [0]"},
-                  {"--kill", "", "", ValueKind::text, "also kill tbx at random moments, and start it again"},
-                  {"--sim", "", "FILE", ValueKind::file,
-                   "start each run from the simulated world in FILE, without changing FILE [an empty host]"}},
+      .options = {{.name = "--runs", .value = "N", .kind = ValueKind::number, .help = "how many runs [100]"},
+                  {.name = "--seed",
+                   .value = "N",
+                   .kind = ValueKind::number,
+                   .help = "random seed of the first run; each next run adds 1 [1]"},
+                  {.name = "--faults",
+                   .value = "RATE",
+                   .kind = ValueKind::number,
+                   .help = "probability, from 0 to 1, of each kind of fault: an action fails, an answer is lost, a "
+                           "check of the cluster fails, a machine loses its power [0]"},
+                  {.name = "--kill", .help = "also kill tbx at random moments, and start it again"},
+                  {.name = "--sim",
+                   .value = "FILE",
+                   .kind = ValueKind::file,
+                   .help = "start each run from the simulated world in FILE, without changing FILE [an empty host]"}},
       .examples = {{"tbx simulate cluster.yaml --faults 0.1 --kill", "before the first apply"},
                    {"tbx simulate cluster.yaml --sim world.json --faults 0.05",
                     "before you apply a change to the file"},

@@ -15,7 +15,7 @@ namespace {
 constexpr int longest_interval = 24 * 60;
 constexpr int highest_port = 65535;
 
-/// Two digits that stand for a number below `limit`.
+/// Parses two digits as a number below `limit`.
 std::optional<int> two_digits(std::string_view text, int limit) {
   int number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -23,7 +23,7 @@ std::optional<int> two_digits(std::string_view text, int limit) {
   return is_number && number >= 0 && number < limit ? std::optional(number) : std::nullopt;
 }
 
-/// "06:30" in minutes after midnight.
+/// Parses a time such as "06:30" into minutes after midnight.
 std::optional<int> minute_of(std::string_view text) {
   constexpr std::size_t length = 5;
   if (text.size() != length || text[2] != ':') return {};
@@ -41,7 +41,7 @@ std::optional<Hours> hours_of(std::string_view text) {
   return Hours{*from, *until};
 }
 
-/// Empty: it is none from 1 to `most`.
+/// Parses a number from 1 to `most`. Empty for any other text.
 std::optional<int> number_of(std::string_view text, int most) {
   int number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -118,29 +118,34 @@ CommandInfo watch_command() {
           "what differs from it. It never deletes data: such changes wait for you.",
       .positionals = {spec_argument},
       .options = with_sim(
-          {{"--branch", "", "NAME", ValueKind::text,
-            "follow the file on this branch of the Git remote, not the file in this folder"},
-           {"--may",
-            "",
-            "IMPACT",
-            ValueKind::choice,
-            "what tbx may change without asking: in-place (changes that restart no node) or restart (those that do, "
-            "too)",
-            {"in-place", "restart"}},
-           {"--between", "", "TIMES", ValueKind::text, "apply only at this time of day, such as 22:00-06:00"},
-           {"--env", "", "NAME", ValueKind::text,
-            "with --branch: let the file use this environment variable; several: NAME,NAME"},
-           {"--push", "", "", ValueKind::text,
-            "push the cluster's state to the branch tbx/<cluster>, for tbx plan --from in pull requests"},
-           {"--port", "", "PORT", ValueKind::number,
-            "show the cluster's page at http://localhost:PORT/, and metrics for Prometheus at /metrics"},
-           {"--send-metrics", "", "", ValueKind::text, "send the metrics to the Prometheus of the cluster each minute"},
-           {"--every", "", "MINUTES", ValueKind::number, "minutes between two checks of the cluster [5]"},
-           {"--once", "", "", ValueKind::text,
-            "check once, then exit, for cron and other schedulers; --every tells tbx how often they run it"},
-           {"--install", "", "", ValueKind::text,
-            "start tbx watch at every login, with the options given in this command"},
-           {"--uninstall", "", "", ValueKind::text, "stop the watch that --install set up, and remove it"}}),
+          {{.name = "--branch",
+            .value = "NAME",
+            .help = "follow the file on this branch of the Git remote, not the file in this folder"},
+           {.name = "--may",
+            .value = "IMPACT",
+            .kind = ValueKind::choice,
+            .help = "what tbx may change without asking: in-place (changes that restart no node) or restart (those "
+                    "that do, too)",
+            .choices = {"in-place", "restart"}},
+           {.name = "--between", .value = "TIMES", .help = "apply only at this time of day, such as 22:00-06:00"},
+           {.name = "--env",
+            .value = "NAME",
+            .help = "with --branch: let the file use this environment variable; several: NAME,NAME"},
+           {.name = "--push",
+            .help = "push the cluster's state to the branch tbx/<cluster>, for tbx plan --from in pull requests"},
+           {.name = "--port",
+            .value = "PORT",
+            .kind = ValueKind::number,
+            .help = "show the cluster's page at http://localhost:PORT/, and metrics for Prometheus at /metrics"},
+           {.name = "--send-metrics", .help = "send the metrics to the Prometheus of the cluster each minute"},
+           {.name = "--every",
+            .value = "MINUTES",
+            .kind = ValueKind::number,
+            .help = "minutes between two checks of the cluster [5]"},
+           {.name = "--once",
+            .help = "check once, then exit, for cron and other schedulers; --every tells tbx how often they run it"},
+           {.name = "--install", .help = "start tbx watch at every login, with the options given in this command"},
+           {.name = "--uninstall", .help = "stop the watch that --install set up, and remove it"}}),
       .examples = {{"tbx watch cluster.yaml", "says what is wrong; changes nothing"},
                    {"tbx watch cluster.yaml --branch main --may in-place", "applies what was merged"},
                    {"tbx watch cluster.yaml --branch main --may restart --between 22:00-06:00", "at night"},

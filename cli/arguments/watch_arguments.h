@@ -13,23 +13,23 @@
 namespace tbx {
 
 struct WatchArguments {
-  /// `install`: by a process that the computer starts by itself.
+  /// `install` sets up a watch that the computer starts at every login.
   enum What : std::uint8_t { watch, install, uninstall };
   std::string spec = {};
   SimArguments sim = {};
-  std::string branch = {};                  ///< of the checkout's remote; empty: the file itself is followed
-  std::vector<std::string> variables = {};  ///< that a file of the branch may take from this computer
+  std::string branch = {};                  ///< the remote branch to follow; if empty, tbx follows the local file
+  std::vector<std::string> variables = {};  ///< the environment variables that the branch's file may read
   Limits limits = {};
   int every_minutes = 5;
   bool is_once = false;
   bool pushes = false;
   What what = watch;
-  bool sends_metrics = false;  ///< to the cluster's own Prometheus
-  int port = 0;                ///< of this computer, for the page and the metrics; 0: none
+  bool sends_metrics = false;  ///< sends metrics to the cluster's own Prometheus
+  int port = 0;                ///< the local port for the page and the metrics; 0 means no server
   bool operator==(const WatchArguments&) const = default;
 };
 
-/// Or what is wrong with them, in a sentence.
+/// The error says in one sentence what is wrong with the words.
 tl::expected<WatchArguments, std::string> parse_watch(const ParsedWords& words, SimArguments sim);
 
 }  // namespace tbx
