@@ -50,7 +50,7 @@ std::vector<std::string> cluster_files_here() {
   return names;
 }
 
-/// Empty, after an error message, if there is none or more than one.
+/// Returns the folder's only cluster file. Prints an error and returns nothing if there is none, or more than one.
 std::optional<std::string> file_of_folder(const Streams& streams) {
   const std::vector<std::string> names = cluster_files_here();
   if (names.size() == 1) return names.front();
@@ -60,12 +60,12 @@ std::optional<std::string> file_of_folder(const Streams& streams) {
   return {};
 }
 
-/// `tbx status lab`: people type the cluster's name where the file's is wanted.
+/// Returns false, after a hint, if the user seems to have typed the cluster's name for the file's: `tbx status lab`.
 bool is_there(const std::string& name, const Streams& streams) {
   std::error_code ignored;
   if (name.find_first_of("./\\") != std::string::npos || fs::exists(path_from_text(name), ignored)) return true;
   const std::vector<std::string> names = cluster_files_here();
-  if (names.empty()) return true;  // reading it says what is wrong
+  if (names.empty()) return true;  // loading the file will report the error
   say_error(streams, fmt::format("there is no file {}: did you mean {}?", name, fmt::join(names, " or ")));
   return false;
 }

@@ -38,7 +38,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Set for tbx.exe alone. A program of Linux with that name, such as a copy of this one, would start itself for ever.
+/// tbx sets this variable when it starts tbx.exe. Otherwise a Linux copy of tbx with that name would start itself
+/// forever.
 constexpr const char* started_by_wsl = "TBX_STARTED_BY_WSL";
 
 bool has_variable(const char* name) { return !read_environment(name).value_or("").empty(); }
@@ -48,7 +49,7 @@ std::string text_in(const fs::path& file) {
   return {std::istreambuf_iterator<char>(stream), {}};
 }
 
-/// sudo takes the variable away; the kernel's name stays.
+/// sudo removes WSL_DISTRO_NAME, so the kernel's name is checked, too.
 bool is_wsl() { return has_variable("WSL_DISTRO_NAME") || text_in("/proc/version").find("WSL2") != std::string::npos; }
 
 /// Whether a command looks at this computer's Hyper-V. The others need only files, and work here as well.
@@ -86,7 +87,7 @@ std::string spec_of(const Arguments& arguments) {
       arguments);
 }
 
-/// `\\wsl.localhost\Debian\home\jo\plan.json` of `/home/jo/plan.json`, also where no such file is yet.
+/// Translates `/home/jo/plan.json` to `\\wsl.localhost\Debian\home\jo\plan.json`, even if the file does not exist yet.
 std::string path_in_windows(const std::string& path) {
   const fs::path full(path);
   std::error_code ignored;
@@ -101,14 +102,15 @@ std::string path_in_windows(const std::string& path) {
   return found + full.filename().string();
 }
 
-/// Relative paths mean the same there. An absolute one may follow an option, as in `--output=/tmp/plan.json`.
+/// Translates an absolute path in a word, also after an option, as in `--output=/tmp/plan.json`. Relative paths need no
+/// translation.
 std::string word_in_windows(const std::string& word) {
   const std::size_t equals = word.starts_with("--") ? word.find('=') : std::string::npos;
   const std::size_t begin = equals == std::string::npos ? 0 : equals + 1;
   return begin < word.size() && word[begin] == '/' ? word.substr(0, begin) + path_in_windows(word.substr(begin)) : word;
 }
 
-/// The variables behind `!env` in a cluster file.
+/// Adds the names of the variables that a cluster file reads with `!env`.
 void add_variables_of(const fs::path& file, std::vector<std::string>& names) {
   constexpr std::string_view tag = "!env";
   const std::string text = text_in(file);
@@ -158,7 +160,8 @@ void name_variables(const std::string& spec) {
   setenv("WSLENV", list.c_str(), 1);
 }
 
-/// The kubeconfigs of WSL follow what tbx.exe changes. It can't do that: a file that it writes here is open to others.
+/// Updates WSL's kubeconfigs after tbx.exe has run. tbx.exe can't do that, because other users could read a file that
+/// it writes in WSL.
 class OwnKubeconfigs {
  public:
   explicit OwnKubeconfigs(const std::string& spec) {
@@ -180,7 +183,7 @@ class OwnKubeconfigs {
   std::vector<MergedEntries> merged_;
 };
 
-/// Made by Windows, everybody in this Linux could read the credentials in it.
+/// Creates the folder for credentials before an apply. If Windows created it, every Linux user could read them.
 class PrivateFolder {
  public:
   explicit PrivateFolder(const Arguments& arguments) {
@@ -192,7 +195,7 @@ class PrivateFolder {
     fs::permissions(all, fs::perms::owner_all, error);
     made_ = all;
   }
-  /// Nothing came of the apply.
+  /// Removes the folder again if the apply wrote nothing into it.
   ~PrivateFolder() {
     std::error_code ignored;
     if (!made_.empty()) fs::remove(made_, ignored);  // only if it is empty
@@ -207,7 +210,7 @@ class PrivateFolder {
 }  // namespace
 
 std::optional<int> run_by_windows(const std::vector<std::string>& words, const Streams& streams) {
-  // Whoever names a PowerShell has tbx of Linux call it.
+  // If TBX_POWERSHELL is set, the Linux tbx calls that PowerShell itself.
   if (words.empty() || has_variable("TBX_POWERSHELL") || has_variable(started_by_wsl) || !is_wsl()) return {};
   const auto arguments = parse_arguments(words);
   if (!arguments || !needs_host(*arguments)) return {};

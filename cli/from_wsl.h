@@ -9,9 +9,9 @@
 
 namespace tbx {
 
-/// If this is WSL and the command is about a real host, starts tbx.exe with the same words in the same folder, waits
-/// for its end, and returns its exit code. Signals go to it. Empty: this program does the work, or its share of it,
-/// which is WSL's own kubeconfig.
+/// If this is WSL and the command is about a real host, runs tbx.exe with the same words in the same folder, and
+/// returns its exit code. Signals are forwarded to tbx.exe. Returns nothing if this program has to run the command
+/// itself. That includes `tbx kubeconfig` after tbx.exe has run, since WSL has a kubeconfig of its own.
 std::optional<int> run_by_windows(const std::vector<std::string>& words, const Streams& streams);
 
 }  // namespace tbx

@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// home-lab: TBX_SECRETS_HOME_LAB
+/// For the cluster home-lab, the variable is TBX_SECRETS_HOME_LAB.
 std::string variable_with_secrets_of(const std::string& cluster) {
   std::string name = "TBX_SECRETS_" + cluster;
   for (char& letter : name) {
@@ -67,7 +67,7 @@ Result<std::string> decrypted(const fs::path& file) {
                  text.error());
 }
 
-/// The errors quote nothing of the text.
+/// Parses the secrets. Errors never quote the text.
 Result<ClusterSecrets> read_text(const std::string& text, const std::string& source) {
   if (sim::is_of_simulated_cluster(std::string_view(text))) {
     return failure(

@@ -1,4 +1,4 @@
-// Secrets for a machine on which the cluster was not made: a runner, a second laptop.
+// Brings a cluster's secrets to a computer that did not make the cluster, such as a CI runner or a second laptop.
 #pragma once
 
 #include <filesystem>
@@ -9,9 +9,10 @@
 
 namespace tbx {
 
-/// Where `folder` has no secrets.yaml, it gets the one that the variable TBX_SECRETS_<CLUSTER> holds, else
-/// `<cluster>.secrets.sops.yaml` beside the spec, and stderr says so. Neither is there: nothing happens. unreachable:
-/// sops has no key for the file. rejected: it holds keys in the clear, or what was brought is no secrets.yaml.
+/// If `folder` has no secrets.yaml, writes one from the variable TBX_SECRETS_<CLUSTER>, or else from
+/// `<cluster>.secrets.sops.yaml` beside the spec, and says so on stderr. Does nothing if neither exists.
+/// Errors: `unreachable` if sops has no key for the file; `rejected` if the file has unencrypted keys, or if the text
+/// is not a secrets.yaml.
 Status bring_secrets(const std::filesystem::path& folder, const std::string& spec_file, const std::string& cluster,
                      const Streams& streams);
 

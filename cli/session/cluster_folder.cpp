@@ -22,22 +22,23 @@ fs::path folder_beside(const std::string& spec_file, const fs::path& cluster) {
   return (path_from_text(spec_file).parent_path() / "_out" / cluster).lexically_normal();
 }
 
-/// The folder that TBX_OUT names instead of `_out`. Empty: none.
+/// Returns the folder that TBX_OUT names instead of `_out`. Empty if the variable is not set.
 fs::path named_folder() { return path_from_text(read_environment("TBX_OUT").value_or("")); }
 
-/// Of the folder that a file lies in; the file itself may be a link.
+/// Returns the canonical path of the file's folder. If the file itself is a link, the link is not followed.
 fs::path real_folder_of(const fs::path& file) {
   std::error_code ignored;
   return fs::weakly_canonical(fs::absolute(file, ignored).lexically_normal().parent_path(), ignored);
 }
 
-/// Above the one that holds those of all clusters: for a rehearsal, where the world's file lies.
+/// Returns the parent of the folder that holds all cluster folders. In a rehearsal, the world's file lies there.
 fs::path folder_above_all(const fs::path& folder) { return real_folder_of(folder.parent_path()); }
 
-/// Which spec a folder belongs to that does not lie beside it, seen from the folder above all.
+/// Returns the path of the claim: a file that names the owner of a cluster folder that does not lie beside its spec.
+/// The claim holds the spec's path, relative to folder_above_all().
 fs::path claim_on(fs::path folder) { return folder += ".made-for"; }
 
-/// Whether it was made for a spec that still lies in another folder.
+/// Whether the cluster folder was made for a spec that still exists in another folder.
 bool is_of_another_spec(const fs::path& folder, const fs::path& spec) {
   const auto claim = read_private_file(claim_on(folder));
   if (!claim || claim->empty()) return false;
@@ -65,16 +66,16 @@ void keep_out_of_git(const fs::path& cluster) {
   if (!fs::exists(fs::symlink_status(file, ignored))) std::ofstream(file, std::ios::binary) << "*\n";
 }
 
-/// A folder that does not lie beside its spec belongs to this one from now on.
+/// Records this spec as the owner of the cluster folder, unless the folder lies beside the spec.
 void claim(const fs::path& folder, const std::string& spec_file) {
   if (folder == folder_beside(spec_file, folder.filename())) return;
   const auto there = read_private_file(claim_on(folder));
-  if (there && there->empty()) return;  // the user lets several checkouts share it
+  if (there && there->empty()) return;  // an empty claim lets several checkouts share the folder
   const fs::path spec = real_folder_of(path_from_text(spec_file)) / path_from_text(spec_file).filename();
   const fs::path way = spec.lexically_relative(folder_above_all(folder));
   const std::string text = text_from_path(way.empty() ? spec : way);
   if (there && *there == text) return;
-  // Not written, the next spec with such a cluster takes this one's secrets for its own, as with `_out` copied there.
+  // If this write fails, another spec with the same cluster name may use these secrets, as if `_out` had been copied.
   static_cast<void>(write_private_file(claim_on(folder), text));
 }
 
@@ -144,7 +145,7 @@ Result<fs::path> cluster_folder_to_compare(const std::string& spec_file, const S
 }
 
 void prepare_cluster_folder(const fs::path& folder, const std::string& spec_file) {
-  std::error_code ignored;  // whoever writes there next says why it can't be
+  std::error_code ignored;  // the next write into the folder reports the error
   fs::create_directories(folder.parent_path(), ignored);
   keep_out_of_git(folder);
   claim(folder, spec_file);

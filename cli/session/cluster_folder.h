@@ -10,20 +10,23 @@
 
 namespace tbx {
 
-/// `_out/<cluster>` beside the spec. In a rehearsal `<world file>.out/<cluster>`, so that neither touches the other's.
-/// A second folder with a cluster of that name has a place of its own there, too, as it has on a real host.
+/// Returns `_out/<cluster>` beside the spec. A rehearsal uses `<world file>.out/<cluster>`, so that it never touches
+/// the real files. There, as on a real host, a cluster of the same name from another folder gets a folder of its own.
 std::filesystem::path cluster_folder(const std::string& spec_file, const SimArguments& sim, const std::string& cluster);
 
-/// The same, for a command that begins: what earlier releases mixed is put right, and a real cluster gets the secrets
-/// that were brought (see brought_secrets.h). rejected: TBX_OUT leads to the files of another cluster.
+/// Returns cluster_folder() at the start of a command. Separates the real and simulated files that earlier releases
+/// mixed, and brings the secrets of a real cluster (see brought_secrets.h). Fails with `rejected` if TBX_OUT leads to
+/// the files of another cluster.
 Result<std::filesystem::path> open_cluster_folder(const std::string& spec_file, const SimArguments& sim,
                                                   const std::string& cluster, const Streams& streams);
 
-/// For a command that only compares secrets, as with those of a snapshot: it goes on where none can be had.
+/// Opens the folder for a command that only compares secrets, for example with a snapshot. If sops can't decrypt the
+/// secrets, that is only a warning.
 Result<std::filesystem::path> cluster_folder_to_compare(const std::string& spec_file, const SimArguments& sim,
                                                         const std::string& cluster, const Streams& streams);
 
-/// Before something is changed: Git takes nothing of what comes there, and no other spec's cluster of that name either.
+/// Call this before a change. Makes Git ignore the folder, and claims it against other specs with the same cluster
+/// name.
 void prepare_cluster_folder(const std::filesystem::path& folder, const std::string& spec_file);
 
 }  // namespace tbx

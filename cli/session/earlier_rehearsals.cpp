@@ -31,7 +31,7 @@ std::set<std::string> cluster_ids_in(const sim::World& world) {
   return ids;
 }
 
-/// Of real files it copies only the secrets, because tbx can make everything else again.
+/// Copies the files of a rehearsal. Among real files it copies only the secrets, because tbx can make the rest again.
 Status copy_rehearsal(const fs::path& from, const fs::path& to) {
   for (const fs::path& file : credential_files(from)) {
     if (file != credential_paths(from).secrets && !sim::is_of_simulated_cluster(file)) continue;

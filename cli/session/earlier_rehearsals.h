@@ -9,11 +9,11 @@
 
 namespace tbx {
 
-/// Moves what is of a simulated cluster, by each file's own words, from `real` to `<real>.simulated`, and says so.
+/// Moves each file whose content marks it as simulated from `real` to `<real>.simulated`, and tells the user.
 Status move_rehearsal_aside(const std::filesystem::path& real, const Streams& streams);
 
-/// Copies from `real`, from where such files were moved to, or from beside another world what the machines of this one
-/// were made with. Nothing where there is none, or where `folder` has files of its own.
+/// Copies the credentials of this world's machines into `folder`. Searches `real`, `<real>.simulated` and the folders
+/// of other worlds. Does nothing if none has them, or if `folder` already has credentials.
 Status go_on_with_rehearsal(const std::filesystem::path& real, const std::string& world_file,
                             const std::filesystem::path& folder);
 

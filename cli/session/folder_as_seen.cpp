@@ -18,7 +18,7 @@ bool starts_path(const std::string& text, std::size_t at) {
   return at == 0 || (!is_of_name(text[at - 1]) && inside.find(text[at - 1]) == std::string_view::npos);
 }
 
-/// A full stop at its end belongs to the sentence.
+/// Finds the end of a path in a text. A final full stop belongs to the sentence, not to the path.
 std::size_t end_of_path(const std::string& text, std::size_t at) {
   std::size_t end = std::min(text.find_first_of(" \n,;:)'\"", at), text.size());
   while (end > at && text[end - 1] == '.') --end;

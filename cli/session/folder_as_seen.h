@@ -1,5 +1,4 @@
-// Plans call the folder of a cluster's files `_out/<cluster>`, whoever reads them. People are told where that is from
-// here.
+// Plans always call a cluster's folder `_out/<cluster>`. These functions show people its path from the working folder.
 #pragma once
 
 #include <filesystem>
@@ -11,14 +10,14 @@
 
 namespace tbx {
 
-/// With the slashes of the system.
+/// Returns the path with the separators of this operating system.
 std::string shown_path(std::filesystem::path path);
 
-/// A text with the real place of each file that it calls `_out/<cluster>/…`, fit to be pasted into a shell.
+/// Replaces each `_out/<cluster>/…` in the text with the real path, quoted so that it can be pasted into a shell.
 std::string with_folder_as_seen(const std::string& text, const std::string& cluster,
                                 const std::filesystem::path& folder);
 
-/// The same for all reasons in it.
+/// These apply with_folder_as_seen() to each reason of a plan or result, and to each line of an explanation.
 void name_folder_as_seen(Plan& plan, const std::filesystem::path& folder);
 void name_folder_as_seen(ConvergeResult& result, const std::filesystem::path& folder);
 void name_folder_as_seen(Explanation& explanation, const std::string& cluster, const std::filesystem::path& folder);

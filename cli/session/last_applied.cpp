@@ -28,7 +28,7 @@ std::optional<ClusterSpec> last_applied(const Session& session, const Streams& s
   if (!text) return {};
   auto spec = applied_spec_from_json(*text, shown_path(file));
   if (spec && spec->name == session.spec.name) {
-    leave_out_ended(today(), *spec);  // what is accepted no more counts as drift, not as an edit
+    leave_out_ended(today(), *spec);  // an expired `accept` entry counts as drift, not as an edit
     return std::move(*spec);
   }
   if (!spec) say_warning(streams, spec.error().message + ". The next apply writes it again");

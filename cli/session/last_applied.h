@@ -7,10 +7,11 @@
 
 namespace tbx {
 
-/// To be called when the cluster matches its file. Warns on stderr if the file can't be written.
+/// Saves the spec as applied; call this when the cluster matches its file. Warns on stderr if the write fails.
 void keep_as_applied(const Session& session, const Streams& streams);
 
-/// Masked. Empty if nothing was applied from here yet, or an earlier tbx did it, which wrote nothing down.
+/// Returns the last applied spec, with masked secrets. Empty if nothing was applied from this folder yet, or only by an
+/// older tbx that kept no record.
 std::optional<ClusterSpec> last_applied(const Session& session, const Streams& streams);
 
 }  // namespace tbx

@@ -9,8 +9,8 @@
 
 namespace tbx {
 
-/// `folder`: of the cluster's files. Empty if nobody has watched the cluster for a day: what differs now may have begun
-/// since. Also empty for a damaged file, which tbx watch reports.
+/// Reads the watch's state from the cluster's `folder`. Empty if no watch has checked the cluster for a day, since a
+/// current difference may have begun after that. Also empty for a damaged file, which tbx watch reports.
 std::optional<WatchState> last_watched(const std::filesystem::path& folder, const SimArguments& sim);
 
 }  // namespace tbx

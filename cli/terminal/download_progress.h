@@ -1,4 +1,4 @@
-// Says on stderr how much of a download is there, and stops it at Ctrl-C.
+// Shows the progress of a download on stderr, and stops the download at Ctrl-C.
 #pragma once
 
 #include <condition_variable>
@@ -14,17 +14,17 @@ namespace tbx {
 
 class DownloadProgress {
  public:
-  /// `file`: what grows.
+  /// The progress is the size of `file`.
   DownloadProgress(const Streams& streams, std::filesystem::path file);
-  /// Takes a live line away.
+  /// Erases the progress line on a terminal.
   ~DownloadProgress();
   DownloadProgress(const DownloadProgress&) = delete;
   DownloadProgress& operator=(const DownloadProgress&) = delete;
 
-  /// Another file grows from now on.
+  /// Shows the size of another file from now on.
   void turn_to(std::filesystem::path file);
 
-  /// Asked to stop when the user presses Ctrl-C.
+  /// The token requests a stop when the user presses Ctrl-C.
   std::stop_token stop() const { return counting_.stop(); }
 
  private:

@@ -22,7 +22,7 @@ bool fits(std::string_view pattern, std::string_view name) {
   return begins_so && fits(pattern.substr(1), name.substr(1));
 }
 
-/// Hidden ones only where the pattern begins with a dot, too.
+/// Hidden entries match only if the pattern begins with a dot, too.
 std::vector<fs::path> entries_that_fit(const fs::path& folder, const std::string& pattern) {
   std::vector<fs::path> found;
   std::error_code error;

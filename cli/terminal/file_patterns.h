@@ -1,4 +1,4 @@
-// Patterns such as clusters/*/cluster.yaml, which the shells of Windows hand over as they were typed.
+// Expands patterns such as clusters/*/cluster.yaml, because Windows shells pass them on unexpanded.
 #pragma once
 
 #include <string>
@@ -6,8 +6,8 @@
 
 namespace tbx {
 
-/// The files that fit, sorted. `*` is any text and `?` any character, both within one folder's name or a file's.
-/// A pattern that nothing fits is taken as a name, so that the error shows it.
+/// Returns the matching files, sorted. `*` matches any text and `?` any character, within one part of the path. A
+/// pattern without a match is returned as a name, so that the error shows it.
 std::vector<std::string> files_named(const std::string& pattern);
 
 }  // namespace tbx

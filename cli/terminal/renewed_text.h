@@ -9,8 +9,8 @@ namespace tbx {
 
 class RenewedText {
  public:
-  /// What to write so that `text` stands where the version before stood. `rows`: of the terminal. Of a text that is
-  /// higher, the end is left out, with a line that says so. Lines that are too wide are cut.
+  /// Returns the output that draws `text` over its previous version. `rows` is the terminal's height. A text with more
+  /// lines loses its end, and a last line says so. Lines that are too wide are cut.
   std::string next(std::string_view text, std::size_t rows);
 
  private:

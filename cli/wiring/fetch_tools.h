@@ -1,4 +1,4 @@
-// Tools out of their makers' releases, in tbx' own folder.
+// Downloads official releases of the tools into tbx's own folder.
 #pragma once
 
 #include <filesystem>
@@ -11,15 +11,15 @@
 
 namespace tbx {
 
-/// The best release of the tool, saying from where it comes, and how much of it is there. TBX_TOOLS_MIRROR names a
-/// mirror. Errors: those of install_tool().
+/// Downloads the tool's best release, and shows the source and the progress. TBX_TOOLS_MIRROR may name a mirror. Fails
+/// with the errors of install_tool().
 Status fetch_best_release(const NeededTool& tool, const Streams& streams);
 
-/// A talosctl of that very release ("v1.13.12"): it alone names the images that this Talos starts, since patches bring
-/// another etcd. Empty: there is none.
+/// Finds a talosctl of exactly this release ("v1.13.12"); empty if there is none. Only that talosctl lists the right
+/// images for this Talos, because a patch release can bring another etcd.
 std::filesystem::path present_talosctl(LocalTools& tools, const std::string& release, const std::stop_token& stop);
 
-/// The same; one that is not there is fetched.
+/// Works like present_talosctl(), but downloads a talosctl that is missing.
 Result<std::filesystem::path> exact_talosctl(LocalTools& tools, const std::string& release,
                                              const std::stop_token& stop);
 

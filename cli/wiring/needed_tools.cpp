@@ -10,12 +10,12 @@
 namespace tbx {
 namespace {
 
-/// The release that the lab runs its stories with (tests/lab/tools/helm/go.mod); a test holds that.
+/// The release of helm that the lab's scenarios run (tests/lab/tools/helm/go.mod). A test keeps the two equal.
 Version tried_helm_version() { return {4, 1, 4, ""}; }
 
 Version version_of(const std::string& text) { return parse_version(text).value_or(Version{}); }
 
-/// Of a minor release the latest patch that is known, else its first.
+/// Returns the latest known patch of a minor release, or patch 0 if none is known.
 Version latest_patch(const MinorRelease& release) {
   return parse_version(latest_talos_patch(release.minor)).value_or(Version{release.major, release.minor, 0, ""});
 }
@@ -27,7 +27,8 @@ NeededTool needed_talosctl(const ClusterSpec& wanted, const std::vector<std::str
   const MinorRelease target = minor_of(talos);
   ReleaseRange fitting =
       fitting_talosctl(running_talos).value_or(ReleaseRange{target, {target.major, target.minor + 1}, target});
-  // An upgrade goes as far as talosctl can read what it leads to, so the newest that still reads what runs is needed.
+  // An upgrade goes only as far as talosctl knows the target, so pick the fitting release that is closest to the
+  // target.
   fitting.oldest = std::clamp(target, fitting.oldest, fitting.newest);
   fitting.best = fitting.oldest;
   return {"talosctl", fitting, fitting.holds(target) ? talos : latest_patch(fitting.oldest)};

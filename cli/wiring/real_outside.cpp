@@ -86,7 +86,8 @@ class RealOutside : public Outside {
     return std::exchange(warnings_, {});
   }
 
-  /// Of these images of the host, of the file's charts, and of the tools in tbx' own folder that fit the cluster.
+  /// Collects the files for a bundle: these images of the host, the spec's charts, and the fitting tools in tbx's
+  /// folder.
   Result<BundledFiles> files_to_carry(const std::vector<std::string>& images, const std::stop_token& stop) override {
     BundledFiles files;
     for (const std::string& image : images) {
@@ -249,19 +250,19 @@ class RealOutside : public Outside {
   }
 
   std::filesystem::path folder_;
-  std::optional<sim::Simulation> simulation_;  ///< of the systems that are not real
+  std::optional<sim::Simulation> simulation_;  ///< simulates the systems that are not real
   WhereTalosAnswers where_ = where_talos_answers;
   LocalTools tools_;
   std::unique_ptr<HostConnection> connection_ = connect_to_host();
   HostFiles& files_ = connection_->files();
   std::unique_ptr<PowerShell> powershell_ = connection_->open_powershell(usual_start_seconds);
   std::unique_ptr<PowerShell> downloads_ = connection_->open_powershell(usual_start_seconds);  ///< for boot images
-  HypervProvider* host_ = nullptr;  ///< null where it is simulated, like the next ones
+  HypervProvider* host_ = nullptr;  ///< these three pointers are null if their system is simulated
   TalosProvider* talos_ = nullptr;
   HelmProvider* helm_ = nullptr;
-  std::mutex images_mutex_;                                             ///< of the next one
+  std::mutex images_mutex_;                                             ///< guards images_of_all_pods_
   std::map<std::string, std::vector<std::string>> images_of_all_pods_;  ///< by the release of Kubernetes
-  std::mutex mutex_;                                                    ///< of what follows
+  std::mutex mutex_;                                                    ///< guards warnings_ and fetched_images_
   std::vector<std::string> warnings_;
   std::vector<StoredImage> fetched_images_;
   std::vector<std::unique_ptr<Provider>> owned_;

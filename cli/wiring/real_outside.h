@@ -1,4 +1,4 @@
-// The outside where at least one system is real.
+// Builds the `Outside` for a command in which at least one system is real.
 #pragma once
 
 #include <filesystem>
@@ -11,8 +11,7 @@
 
 namespace tbx {
 
-/// `world`: where a part of the systems is simulated, those that `sim` names; the others are asked and changed by their
-/// own tools.
+/// If `world` is set, it simulates the systems that `sim` names. Real tools observe and change all other systems.
 std::unique_ptr<Outside> make_real_outside(std::optional<sim::WorldFile> world, const SimArguments& sim,
                                            const ClusterSpec& spec, const std::filesystem::path& folder,
                                            const std::string& command);

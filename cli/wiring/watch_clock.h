@@ -1,4 +1,4 @@
-// The time by which the watch looks, on this computer or in a simulated world.
+// The clock of `tbx watch`, on this computer or in a simulated world.
 #pragma once
 
 #include <chrono>
@@ -9,11 +9,11 @@
 
 namespace tbx {
 
-/// Now. In a world that is simulated as a whole it is the world's own time, which begins on a 1 January at midnight.
+/// Returns the current time. A fully simulated world has its own time, which begins on 1 January at midnight.
 Result<LocalTime> watch_time(const SimArguments& sim);
 
-/// Waits so long by the computer's clock, which goes on while the computer sleeps: then it returns soon after the wake.
-/// A simulated world goes on by the same time; --pace makes it faster.
+/// Waits for `interval` by the wall clock, so the wait ends soon after the computer wakes from a long sleep. A
+/// simulated world advances by the same interval; --pace shortens the real wait.
 Status wait_for_next_look(const SimArguments& sim, std::chrono::minutes interval);
 
 }  // namespace tbx

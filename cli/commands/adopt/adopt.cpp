@@ -30,14 +30,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A cluster that nothing keeps from being taken over, and its file.
+/// A cluster that tbx can take over, with the text of its cluster file.
 struct Candidate {
   FoundCluster cluster;
   std::string file;
   Plan shown;  ///< the first plan of that file, as the user saw it
 };
 
-/// In a folder of its own: scripts delete the folder `_out` in theirs.
+/// The file gets a folder of its own, because the user's scripts delete `_out` in their folder.
 std::string file_for(const FoundCluster& cluster) { return cluster.name + "/cluster.yaml"; }
 
 std::string command_line(const AdoptArguments& arguments) {
@@ -46,7 +46,7 @@ std::string command_line(const AdoptArguments& arguments) {
   return fmt::format("tbx adopt{}{}{}", talosconfig, undo, sim_words(arguments.sim));
 }
 
-/// Somebody's file is never replaced. One with the same text is of a tbx that was cut off.
+/// tbx never replaces a user's file. A file with the same text is left from an interrupted tbx adopt.
 Status may_write(const std::string& name, const std::string& text) {
   const fs::path path = path_from_text(name);
   std::error_code error;
@@ -57,13 +57,13 @@ Status may_write(const std::string& name, const std::string& text) {
 
 Status write_cluster_file(const std::string& name, const std::string& text) {
   const fs::path path = path_from_text(name);
-  std::error_code ignored;  // writing says why it can't be
+  std::error_code ignored;  // the write below reports the error
   fs::create_directories(path.parent_path(), ignored);
   const auto problem = write_file(path, text);
   return problem ? failure(ErrorKind::rejected, *problem) : Status();
 }
 
-/// Everything that tbx needs, and what leads back, before anything is written about the cluster elsewhere.
+/// Saves the secrets, a backup and the cluster file. This comes before any change to the cluster or its VMs.
 Status save(const Candidate& candidate, const AdoptArguments& arguments, const Streams& streams) {
   const std::string file = file_for(candidate.cluster);
   const fs::path folder = cluster_folder(file, arguments.sim, candidate.cluster.name);
@@ -82,8 +82,8 @@ bool has_only_steps_of(const Plan& shown, const Plan& plan) {
   });
 }
 
-/// Looks again, as every later command does. Carries out the first plan if the user has agreed to it with the adoption,
-/// and shows it otherwise.
+/// Observes the cluster again, as later commands will. Carries out the first plan if the user agreed to it as part of
+/// the adoption, and otherwise only shows the plan.
 ExitCode apply_first_plan(Session& session, const Plan& shown, const Streams& streams) {
   Observed found = look_at(session, session.outside->providers(), streams);
   Plan plan = make_plan(session.mask(session.spec), found);

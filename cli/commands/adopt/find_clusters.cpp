@@ -28,7 +28,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// That of talosctl itself, then where scripts leave theirs. Empty: none is there.
+/// Returns the first talosconfig that exists: in TALOSCONFIG, where scripts leave theirs, or in ~/.talos. Empty if
+/// there is none.
 fs::path usual_talosconfig() {
   std::vector<fs::path> places{path_from_text(read_environment("TALOSCONFIG").value_or("")),
                                fs::path("_out") / "talosconfig", "talosconfig"};
@@ -47,7 +48,7 @@ fs::path usual_talosconfig() {
 Result<fs::path> talosconfig_for(const std::string& given) {
   fs::path talosconfig = given.empty() ? usual_talosconfig() : path_from_text(given);
   std::error_code error;
-  // talosctl would make one where none is.
+  // The file has to exist, or talosctl would create it.
   if (fs::is_regular_file(talosconfig, error)) return talosconfig;
   return failure(ErrorKind::rejected,
                  given.empty() ? "no talosconfig was found. The scripts that made the cluster wrote one: name it with "
@@ -55,7 +56,7 @@ Result<fs::path> talosconfig_for(const std::string& given) {
                                : fmt::format("there is no file {}", given));
 }
 
-/// Of the release that fits `talos_version`.
+/// Returns the tools whose releases fit `talos_version`.
 LocalTools tools_for(const std::string& talos_version) {
   ClusterSpec any;
   any.talos_version = talos_version;
@@ -64,7 +65,7 @@ LocalTools tools_for(const std::string& talos_version) {
 
 bool is_simulated(const SimArguments& sim) { return sim.systems.contains(System::talos) && !sim.file.empty(); }
 
-/// With a kubeconfig that is gone afterwards.
+/// Asks Kubernetes for its Nodes, with a temporary kubeconfig.
 KubernetesState ask_nodes(Tools& tools, const fs::path& talosconfig, const FoundCluster& cluster) {
   Observed seen;
   if (!cluster.etcd.has_leader) {
@@ -105,8 +106,8 @@ void ask_host(FoundClusters& found) {
   }
 }
 
-/// Fills in the Nodes of each cluster, the generations of its VMs, and `found.traces`. What can't be found out says
-/// why.
+/// Fills in the Nodes of each cluster, the generations of its VMs, and `found.traces`. A fact that can't be checked
+/// gets a reason instead.
 void look_around(const SimArguments& sim, Tools& tools, const fs::path& talosconfig, FoundClusters& found) {
   if (found.clusters.empty()) return;
   for (FoundCluster& cluster : found.clusters) cluster.kubernetes = ask_nodes(tools, talosconfig, cluster);

@@ -1,4 +1,4 @@
-// Clusters of Talos that tbx did not make, on a real host or in a simulated world.
+// Finds Talos clusters that tbx did not make, on a real host or in a simulated world.
 #pragma once
 
 #include <filesystem>
@@ -10,12 +10,12 @@
 
 namespace tbx {
 
-/// `talosconfig`: as it was given; empty: the first that is there of the usual ones. Errors: there is none, or talosctl
-/// is not there.
+/// `talosconfig` is the path that the user gave; if it is empty, tbx searches the usual places. Fails if the
+/// talosconfig or talosctl is missing.
 Result<FoundClusters> find_clusters(const SimArguments& sim, const std::string& talosconfig, const HostState& host);
 
-/// Saves its secrets, and what leads back, into `folder`: see save_foreign_cluster. `talosconfig`: as for
-/// find_clusters.
+/// Saves the cluster's secrets and a backup into `folder`: see save_foreign_cluster(). `talosconfig` works as in
+/// find_clusters().
 Status save_cluster(const SimArguments& sim, const std::string& talosconfig, const FoundCluster& cluster,
                     const std::filesystem::path& folder);
 

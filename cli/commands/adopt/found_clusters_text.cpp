@@ -15,7 +15,7 @@ namespace {
 
 using NodeCells = std::vector<std::string>;
 
-/// `name`: what tbx calls the node; empty: the column is left out, since that is the VM's name.
+/// `name` is tbx's name for the node. If it is empty, that column is left out, because it would repeat the VM's name.
 NodeCells node_cells(const FoundNode& node, const std::string& name) {
   const Machine& machine = node.machine;
   NodeCells cells{printable(machine.name), node.role == Role::control_plane ? "control plane" : "worker",
@@ -80,7 +80,7 @@ std::string found_clusters_text(const FoundClusters& found, const std::vector<Ad
   ScriptTraces traces = found.traces;
   for (std::size_t i = 0; i < found.clusters.size(); ++i) {
     text += (text.empty() ? "" : "\n") + cluster_text(found.clusters[i], adoptions.at(i), traces, host, style);
-    traces.hosts.clear();  // The lines tell no cluster: once is enough.
+    traces.hosts.clear();  // These lines name no cluster, so only the first cluster shows them.
   }
   std::vector<ClosedMachine> closed = found.closed;
   std::ranges::copy(machines_out_of_reach(host), std::back_inserter(closed));

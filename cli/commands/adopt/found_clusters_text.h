@@ -10,8 +10,8 @@
 
 namespace tbx {
 
-/// Each cluster with its nodes, its file, its first plan and what stands in the way.
-/// `adoptions`: one for each cluster, in their order. `host`: the look that found them.
+/// Describes each cluster: its nodes, its file, its first plan, and what keeps tbx from adopting it.
+/// `adoptions` has one entry for each cluster, in the same order. `host` is the state in which tbx found the clusters.
 std::string found_clusters_text(const FoundClusters& found, const std::vector<Adoption>& adoptions,
                                 const HostState& host, const TextStyle& style);
 

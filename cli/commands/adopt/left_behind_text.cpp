@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::string_view bullet = "  - ";
 constexpr std::string_view command_indent = "      ";
-/// At the end of a line, PowerShell goes on in the next one.
+/// A backtick at the end of a line makes PowerShell continue on the next line.
 constexpr std::string_view goes_on = " `";
 
 std::string command_text(const std::vector<std::string>& command, const TextStyle& style) {

@@ -1,4 +1,4 @@
-// What scripts left behind, with the commands that remove it.
+// Lists what the scripts that made a cluster left behind, with the commands that remove it.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace tbx {
 
-/// Empty where nothing was left. Long commands go on in the next line, so that PowerShell takes them as they are
-/// copied.
+/// The text is empty if nothing was left behind. Long commands wrap with a backtick, so that they can be pasted into
+/// PowerShell.
 std::string left_behind_text(const LeftBehinds& left, const TextStyle& style);
 
 }  // namespace tbx

@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Of a larger file only the end is kept, where the trouble is.
+/// The report keeps only the end of a larger file, because the trouble shows there.
 constexpr std::size_t most_kept_bytes = std::size_t{1} << 20;
 
 /// Common names of folders, which tell nothing about anybody and stay readable.
@@ -124,7 +124,7 @@ std::string end_of_file(const fs::path& path) {
   return line == std::string::npos ? std::string() : text.substr(line + 1);
 }
 
-/// The newest file of that kind in the folder whose first line holds `sign`; empty: none.
+/// Returns the folder's newest file that has this extension and has `sign` in its first line. Empty if there is none.
 fs::path newest_in(const fs::path& folder, const fs::path& extension, std::string_view sign) {
   fs::path newest;
   fs::file_time_type changed{};

@@ -15,14 +15,14 @@ namespace tbx {
 struct BugReport {
   const Examined& examined;
   const Diagnosis& diagnosis;
-  const ClusterSpec* spec = nullptr;  ///< null: no file was named
-  const Observed* found = nullptr;    ///< null: nothing was looked at
-  std::filesystem::path call_log;     ///< empty: the newest beside the cluster file, if any
-  std::filesystem::path own_log;      ///< calls of this tbx doctor; empty: they are in the other log
+  const ClusterSpec* spec = nullptr;  ///< null if the user named no cluster file
+  const Observed* found = nullptr;    ///< null if the cluster was not observed
+  std::filesystem::path call_log;     ///< if empty, tbx takes the newest log beside the cluster file
+  std::filesystem::path own_log;      ///< the calls of this tbx doctor; empty if `call_log` has them
 };
 
-/// Findings, versions, what the host told, the log of calls, the last journal, and what was found of the cluster.
-/// People, computers, clusters and companies have other names in it, the same in all files.
+/// Returns the archive's files: findings, versions, the host's answers, the log of calls, the last journal and the
+/// cluster's state. People, computers, clusters and companies get pseudonyms, which are the same in all files.
 std::vector<ArchiveMember> members_of(const BugReport& report);
 
 }  // namespace tbx

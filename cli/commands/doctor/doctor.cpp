@@ -23,7 +23,7 @@
 namespace tbx {
 namespace {
 
-/// The state of the cluster, if a file was named. Only a report has it, because this look takes the longest.
+/// Observes the cluster, if a file was named. Only a report needs that state, and observing is the slowest check.
 std::optional<Observed> look_for_report(const DoctorArguments& arguments, const Streams& streams) {
   if (arguments.spec.empty()) return {};
   const std::optional<Session> session = open_session(arguments.spec, arguments.sim, "doctor", streams);
@@ -31,10 +31,10 @@ std::optional<Observed> look_for_report(const DoctorArguments& arguments, const 
   return look_at(*session, session->outside->providers(), streams);
 }
 
-/// A log of this run alone, for the report. Deleted at the end.
+/// Logs the calls of this run for the report. The destructor deletes the log.
 class OwnLog {
  public:
-  /// Writes none if the user asked for a log anyway.
+  /// Writes no log if the user already asked for one.
   explicit OwnLog(DoctorArguments& arguments) {
     const std::filesystem::path folder = path_from_text(arguments.report).parent_path();
     std::error_code ignored;
@@ -99,8 +99,8 @@ Finding finding_of(const Refused& refused, const std::string& spec_file) {
       .command = fmt::format("tbx explain {} {}", spec_file, refused.rule)};
 }
 
-/// Adds what the safety rules would refuse: questions about the host alone don't show that. Nodes that don't answer
-/// take a second.
+/// Adds the steps that safety rules would refuse, which a check of the host alone can't show. Nodes that don't answer
+/// cost one second.
 void ask_the_plan(const DoctorArguments& arguments, Diagnosis& diagnosis, const Streams& streams) {
   std::ostringstream told_already;
   const Streams silent{.in = streams.in, .out = streams.out, .err = told_already};

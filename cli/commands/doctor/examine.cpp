@@ -29,7 +29,7 @@ std::string variable(const char* name) {
   return value == nullptr ? std::string() : value;
 }
 
-/// The first of them that is set.
+/// Returns the value of the first variable that is set.
 std::string first_variable(std::initializer_list<const char*> names) {
   for (const char* name : names) {
     if (std::string value = variable(name); !value.empty()) return value;
@@ -52,7 +52,7 @@ std::string folder_of(const std::string& spec_file) {
   return text_from_path(spec_file.empty() ? here : (here / path_from_text(spec_file)).lexically_normal().parent_path());
 }
 
-/// The file is opened as if to be written, and left as it is.
+/// Opens the hosts file for writing to test the access, and changes nothing in it.
 void look_at_hosts_file(LocalHealth& local) {
   const fs::path path = hosts_file_path();
   local.hosts_file = text_from_path(path);
@@ -62,7 +62,7 @@ void look_at_hosts_file(LocalHealth& local) {
 }
 
 struct ToolQuestion {
-  System system;  ///< that it is for
+  System system;  ///< the system that the tool talks to
   const char* name;
   std::vector<std::string> arguments;
 };

@@ -1,4 +1,4 @@
-// What `tbx doctor` knows when it judges: the host, real or simulated, and this machine.
+// Gathers the facts that `tbx doctor` judges: about the host, real or simulated, and about this computer.
 #pragma once
 
 #include <string>
@@ -15,11 +15,11 @@ struct Examined {
   LocalHealth local;
 };
 
-/// This machine, without starting any program.
+/// Checks this computer without starting any program.
 LocalHealth look_around(const SimArguments& sim, const std::string& spec_file);
 
-/// `spec_file`: as it was typed; `spec`: what it says, null where none was named. All questions are asked at once, each
-/// with its deadline. Errors: those of a simulated world that can't be opened.
+/// Asks the host and the tools in parallel, each with a deadline. `spec_file` is the path as typed; `spec` is its
+/// content, or null if no file was named. Fails if the simulated world can't be opened.
 Result<Examined> examine(const SimArguments& sim, const std::string& spec_file, const ClusterSpec* spec);
 
 }  // namespace tbx

@@ -13,7 +13,7 @@ namespace tbx {
 
 namespace {
 
-/// What many are called, and tbx' own words: to take them out would tell less of the trouble, and of nobody more.
+/// Common names and tbx's own words. They identify nobody, and hiding them would make the report less useful.
 constexpr std::array<std::string_view, 30> nobodys_names{
     "admin",         "administrator", "root",  "user",           "users",       "default",     "public",
     "guest",         "system",        "host",  "talos",          "tbx",         "kubernetes",  "cluster",
@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, 30> nobodys_names{
     "windows",       "ethernet",      "wi-fi", "default switch", "kube-system", "kube-public", "kube-node-lease",
     "traefik",       "monitoring"};
 
-/// Of projects and makers whose addresses everybody's log holds.
+/// Domains of public projects and vendors, which appear in everybody's logs.
 constexpr std::array<std::string_view, 32> public_domains{"github.com",      "githubusercontent.com",
                                                           "github.io",       "ghcr.io",
                                                           "talos.dev",       "siderolabs.com",
@@ -39,13 +39,13 @@ constexpr std::array<std::string_view, 32> public_domains{"github.com",      "gi
                                                           "json-schema.org", "mshome.net",
                                                           "isovalent.com",   "prometheus-community"};
 
-/// Ends of names that are domains and no files or keys of a document.
+/// Endings that mark a name as a domain, and not as a file or a key of a document.
 constexpr std::array<std::string_view, 30> domain_ends{
     "com",      "net",  "org",  "info",    "biz",     "dev",       "app",         "cloud", "local",   "lan",
     "internal", "corp", "home", "intern",  "intra",   "intranet",  "localdomain", "test",  "example", "arpa",
     "online",   "site", "tech", "company", "systems", "solutions", "group",       "gmbh",  "edu",     "gov"};
 
-/// Of two letters, and no country's: files are called so.
+/// Two-letter endings that count as file extensions, and not as country domains.
 constexpr std::array<std::string_view, 12> file_ends{"md", "sh", "go", "js", "py", "cc",
                                                      "gz", "so", "io", "ps", "rc", "db"};
 
@@ -74,7 +74,7 @@ bool is_domain(std::string_view word) {
   return (is_country && !is_one_of(file_ends, end)) || is_one_of(domain_ends, end);
 }
 
-/// Of the internet: whoever has it can be found by it.
+/// Whether this is a public internet address, which could identify its owner.
 bool is_public_address(Ipv4Address address) {
   static const std::array<Ipv4Network, 10> others = [] {
     std::array<Ipv4Network, 10> networks;
@@ -86,7 +86,7 @@ bool is_public_address(Ipv4Address address) {
   return std::ranges::none_of(others, [&](const Ipv4Network& network) { return contains(network, address); });
 }
 
-/// Six pairs of digits, or a long row of groups that begins as those of the internet do.
+/// Whether the word is a MAC address or a public IPv6 address.
 bool is_hardware_or_ipv6(std::string_view word) {
   const auto is_pair = [&](std::size_t i) {
     return i % 3 == 2 ? word[i] == ':' || word[i] == '-' : std::isxdigit(word[i]) != 0;
@@ -99,7 +99,8 @@ bool is_hardware_or_ipv6(std::string_view word) {
   return is_mac || is_ipv6;
 }
 
-/// "ann" behind C:\Users\ or /home/, with however many strokes: JSON doubles them.
+/// Returns the user name at `at`, if it follows C:\Users\ or /home/. Any number of slashes counts, because JSON doubles
+/// backslashes.
 std::string_view home_of(std::string_view text, std::size_t at) {
   for (const std::string_view parent : {"Users", "users", "home"}) {
     if (at < parent.size() + 1 || !text.substr(0, at).ends_with(text[at - 1])) continue;
@@ -111,7 +112,7 @@ std::string_view home_of(std::string_view text, std::size_t at) {
   return {};
 }
 
-/// Certificates and keys stand in several lines, or in one with \n for each end.
+/// Removes certificates and keys, whether they span several lines or stand in one line with \n escapes.
 std::string without_pem(std::string text) {
   constexpr std::string_view begin = "-----BEGIN ", end = "-----END ", dashes = "-----";
   for (std::size_t at = text.find(begin); at != std::string::npos; at = text.find(begin, at)) {
@@ -122,7 +123,7 @@ std::string without_pem(std::string text) {
   return text;
 }
 
-/// redact() judges what one tool printed, and would take the rest of the text for its usage.
+/// Redacts line by line: redact() expects one tool's output, and would cut off everything after a usage message.
 std::string redacted_lines(std::string_view text) {
   std::string clean;
   while (!text.empty()) {
@@ -153,7 +154,7 @@ void Pseudonyms::add(std::string_view kind, std::string_view name) {
 const Pseudonyms::Known* Pseudonyms::known_at(std::string_view text, std::size_t at) const {
   const auto place = known_.find(static_cast<char>(std::tolower(static_cast<unsigned char>(text[at]))));
   if (place == known_.end()) return nullptr;
-  // A short name is part of many words: then it has to stand alone.
+  // A short name occurs inside many words, so it counts only as a whole word.
   constexpr std::size_t surely_a_name = 5;
   for (const Known& known : place->second) {
     if (text.size() - at < known.name.size() || lower_name(text.substr(at, known.name.size())) != known.name) continue;

@@ -1,4 +1,4 @@
-// Other names for people, computers, clusters and companies, for texts that strangers read.
+// Replaces the names of people, computers, clusters and companies in texts that strangers will read.
 #pragma once
 
 #include <cstddef>
@@ -9,13 +9,13 @@
 
 namespace tbx {
 
-/// The same name gets the same pseudonym in all texts, such as user-1. Beside the names that it was told it knows by
-/// their form: home folders, mail addresses, domains but for those of public projects, public addresses, MAC addresses,
-/// and Windows' IDs of users. Secrets are taken out as by redact().
+/// The same name gets the same pseudonym in all texts, such as user-1. Besides the names given to add(), the class
+/// recognizes these by their form: home folders, mail addresses, domains except those of public projects, public
+/// addresses, MAC addresses, and Windows user IDs. It also removes secrets, as redact() does.
 class Pseudonyms {
  public:
-  /// `kind`: "user", "cluster". Pass over are empty names, those of a letter or two, and those that are nobody's:
-  /// "admin", "default".
+  /// `kind` begins the pseudonym: "user", "cluster". Ignores names with fewer than three letters, and common names such
+  /// as "admin" or "default".
   void add(std::string_view kind, std::string_view name);
 
   std::string operator()(std::string_view text);
@@ -31,10 +31,10 @@ class Pseudonyms {
   const Known* known_at(std::string_view text, std::size_t at) const;
   std::string without_known(std::string_view text) const;
   std::string without_forms(std::string_view text);
-  /// Empty: it is no name.
+  /// Returns the word's pseudonym. Empty if the word does not look like a name.
   std::string for_word(std::string_view word);
 
-  std::map<char, std::vector<Known>> known_;  ///< by the first letter, the longest first
+  std::map<char, std::vector<Known>> known_;  ///< grouped by first letter, longest name first
   std::map<std::string, std::string, std::less<>> by_form_;
   std::map<std::string, int, std::less<>> counts_;
 };

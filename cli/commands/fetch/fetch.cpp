@@ -22,7 +22,7 @@ namespace {
 
 constexpr double megabyte = 1e6;
 
-/// As `docker pull` prints it, but short enough for a line.
+/// Shortens a digest, as `docker pull` prints it, to fit into a line.
 std::string short_digest(const std::string& digest) { return digest.substr(0, std::string("sha256:").size() + 12); }
 
 std::string images_text(const std::vector<StoredImage>& images) {
@@ -82,7 +82,7 @@ ExitCode fail(const Error& error, const Streams& streams) {
   return error.kind == ErrorKind::cancelled ? ExitCode::interrupted : ExitCode::failed;
 }
 
-/// Checked before the long work begins. Empty: the user wants no bundle.
+/// Checks that the bundle can be written, before the long work begins. The path is empty if the user wants no bundle.
 Result<std::filesystem::path> place_of_bundle(const FetchArguments& arguments, const Session& session) {
   if (arguments.bundle.empty()) return std::filesystem::path();
   if (session.outside->is_simulated()) {

@@ -41,7 +41,7 @@ void print_path(const fs::path& path, Streams& streams) {
 }
 
 #ifndef _WIN32
-/// For sh, whatever the text holds.
+/// Quotes any text for sh.
 std::string sh_quoted(const std::string& text) {
   std::string quoted = "'";
   for (const char letter : text) quoted += letter == '\'' ? std::string("'\\''") : std::string(1, letter);

@@ -13,7 +13,7 @@
 namespace tbx {
 namespace {
 
-/// Each member is one of the document.
+/// Each member is a field of the JSON document.
 struct ListedCluster {
   std::string name;
   std::string id;

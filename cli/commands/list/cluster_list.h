@@ -9,7 +9,7 @@
 
 namespace tbx {
 
-/// What the last apply gave a cluster; empty: not known.
+/// The versions that the last apply gave a cluster. An unknown version is empty.
 struct AppliedVersions {
   std::string talos = {};
   std::string kubernetes = {};
@@ -18,7 +18,7 @@ using VersionsById = std::map<std::string, AppliedVersions>;  ///< by the cluste
 
 std::string clusters_to_text(const HostState& host, const VersionsById& versions, const TextStyle& style);
 
-/// As schemas/list.schema.json says.
+/// The document follows schemas/list.schema.json.
 std::string clusters_to_json(const HostState& host, const VersionsById& versions);
 
 }  // namespace tbx

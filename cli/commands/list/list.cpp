@@ -20,7 +20,8 @@ namespace tbx {
 
 namespace {
 
-/// From the file that each apply leaves beside the cluster's credentials: a cluster that sleeps can't be asked.
+/// Reads the versions from the file that each apply leaves beside the credentials, since a stopped cluster can't be
+/// asked.
 VersionsById applied_versions(const HostState& host, const SimArguments& sim) {
   VersionsById versions;
   for (const ClusterOnHost& cluster : clusters_on_host(host)) {
@@ -32,7 +33,7 @@ VersionsById applied_versions(const HostState& host, const SimArguments& sim) {
     const auto spec = read_private_file(file).and_then(
         [&](const std::string& text) { return applied_spec_from_json(text, shown_path(file)); });
     if (!spec) continue;
-    // What the file left open may run in another version.
+    // If the file named no version, the cluster may run another version than the default.
     const auto known = [](const std::string& version, VersionFrom from) {
       return from == VersionFrom::file ? version : std::string();
     };

@@ -56,7 +56,7 @@ ExitCode list(const Place& place, const NotifyArguments& arguments, Streams& str
   return ExitCode::done;
 }
 
-/// Typed unseen, or the first line of stdin.
+/// Asks for the address with hidden input. Without a terminal, reads the first line of stdin.
 std::string read_address(const Streams& streams) {
   if (can_ask(streams)) {
     const HideInput hidden;

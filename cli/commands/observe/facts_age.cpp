@@ -13,7 +13,7 @@ constexpr std::int64_t minute = 60;
 constexpr std::int64_t hour = 60 * minute;
 constexpr std::int64_t day = 24 * hour;
 
-/// In the largest unit of which there are at least two. A clock that goes wrong may give less than nothing.
+/// Says the age in the largest unit that fits at least twice. `seconds` may be negative if a clock is wrong.
 std::string rough_age(std::int64_t seconds) {
   const auto in = [&](std::int64_t unit, std::string_view name) {
     return counted(static_cast<std::size_t>(seconds / unit), name) + " ago";

@@ -14,7 +14,8 @@
 namespace tbx {
 namespace {
 
-/// Another cluster's key would make a change of each secret, and so would none.
+/// Masks secrets with the folder's key only if it belongs to the snapshot's cluster. With a wrong key, or with none,
+/// every secret would look changed.
 ClusterSpec masked_for(const CredentialState& of_snapshot, const ClusterSpec& spec,
                        const std::filesystem::path& folder) {
   CredentialReader reader(folder);

@@ -1,5 +1,5 @@
-// What a command works with that was given --from SNAPSHOT: the cluster's file, and a snapshot in place of a look. It
-// needs neither the cluster nor its secrets.
+// The input of a command with --from SNAPSHOT: the cluster's file, and a snapshot in place of the live state. Such a
+// command needs neither the cluster nor its secrets.
 #pragma once
 
 #include <filesystem>
@@ -14,10 +14,10 @@
 namespace tbx {
 
 struct FromSnapshot {
-  LoadedSpec loaded;   ///< `spec` is there
-  ClusterSpec wanted;  ///< masked: without the cluster's secrets, theirs are not compared
+  LoadedSpec loaded;   ///< `loaded.spec` is always set
+  ClusterSpec wanted;  ///< the masked spec; without the cluster's key, secrets are not compared
   Snapshot snapshot;
-  std::filesystem::path folder;  ///< of the cluster's files, which need not exist
+  std::filesystem::path folder;  ///< the folder of the cluster's files; it need not exist
 };
 
 /// Says on stderr what is wrong, and how old the snapshot is. Empty after an error.

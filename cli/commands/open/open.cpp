@@ -31,7 +31,7 @@
 namespace tbx {
 namespace {
 
-/// What the user types to open it: "grafana" for a known dashboard, and for grafana.lab.local.
+/// The name that the user types to open a route: "grafana" for that known dashboard, and for grafana.lab.local.
 std::string short_name(const RouteSpec& route) {
   return route.dashboard.empty() ? route.host.substr(0, route.host.find('.')) : route.dashboard;
 }
@@ -84,7 +84,7 @@ std::string login_text(const DashboardLogin& login) {
   return fmt::format("{}The password is in the Secret {}/{}", user, login.secret_namespace, login.secret);
 }
 
-/// The browser would show an empty page without a reason. Empty: the dashboard answers.
+/// Says why the dashboard does not answer, since the browser would only show an empty page. Empty if it answers.
 std::string why_no_answer(const ClusterSpec& spec, const RouteSpec& route, const std::filesystem::path& folder) {
   constexpr double seconds = 3;
   const std::string cluster_id = CredentialReader(folder).observe().cluster_id;
@@ -97,7 +97,7 @@ std::string why_no_answer(const ClusterSpec& spec, const RouteSpec& route, const
   return answer.answers ? "" : fmt::format("{}: {}", line->address, answer.detail);
 }
 
-/// Says that the cluster was stopped, and how to start it. Empty: it was not, or the host does not tell.
+/// Says that the cluster was stopped, and how to start it. Empty if it was not stopped, or the host can't be checked.
 std::string why_asleep(const ClusterSpec& spec, const OpenArguments& arguments, const std::filesystem::path& folder,
                        const Streams& streams) {
   const Result<std::unique_ptr<Outside>> outside = wire(arguments.sim, spec, folder, "tbx open");
@@ -108,13 +108,13 @@ std::string why_asleep(const ClusterSpec& spec, const OpenArguments& arguments, 
   return is_asleep(ours) ? asleep_text(ours, arguments.spec + sim_words(arguments.sim)) : "";
 }
 
-/// `silence`: why the dashboard does not answer; empty: it does.
+/// `silence` says why the dashboard does not answer, and is empty if it answers.
 void show(const ClusterSpec& spec, const RouteSpec& route, const OpenArguments& arguments,
           const std::filesystem::path& folder, const std::string& silence, Streams& streams) {
   const std::string address = web_address(ingress_way(spec), route);
   const bool is_real = arguments.sim.file.empty();
   streams.out << address << '\n' << std::flush;
-  // Never into a pipe or a log.
+  // The login goes only to a terminal, never into a pipe or a log.
   if (const auto login = login_of(spec, route); login && streams.err_terminal.is_terminal) {
     say(streams, login_text(is_real ? current_login(*login, spec, folder) : *login));
   }

@@ -7,10 +7,10 @@
 
 namespace tbx {
 
-/// The first line of each such comment, hidden by Markdown: a script finds its own comment by it.
+/// Returns the first line of each such comment. Markdown hides this line, and a script finds its own comment by it.
 std::string comment_marker(const std::string& cluster);
 
-/// `age`: of the facts, as age_of_facts() says it; empty: they are new, or their age is not known.
+/// `age` is the snapshot's age, from age_of_facts(). It is empty for live facts, or if the age is unknown.
 std::string plan_comment(const Plan& plan, double estimate_seconds, const std::string& age);
 
 }  // namespace tbx

@@ -15,7 +15,7 @@
 namespace tbx {
 namespace {
 
-/// A safety rule refuses the apply for the same reason.
+/// Whether a safety rule already refuses the apply for the reason of this finding.
 bool is_told_by_a_rule(const Plan& plan, const std::string& finding_id) {
   const std::string_view rule = finding_id == "switch" ? "switch-missing" : "host-size";
   const bool is_about_the_host = finding_id != "hosts-file" && !finding_id.starts_with("folder");

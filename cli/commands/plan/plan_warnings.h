@@ -1,4 +1,4 @@
-// What may spoil an apply although no rule refuses it: told by `tbx plan` and `tbx apply` alike.
+// Warnings of `tbx plan` and `tbx apply` about problems that may spoil an apply, although no rule refuses it.
 #pragma once
 
 #include <string>
@@ -18,10 +18,11 @@ struct PlannedFrom {
   const Observed& found;
 };
 
-/// Of the release that runs; loading the file has told of one that it names.
+/// Warns about known trouble with the Talos release that runs. If the file names a release, loading it has warned
+/// already.
 void say_trouble_with_talos(const PlannedFrom& from, const Streams& streams);
 
-/// What the look at the cluster tells of the host's health as well. tbx doctor asks the host for more.
+/// Warns about the host's problems that the observed state already shows. tbx doctor asks the host for more.
 void say_host_warnings(const Plan& plan, const PlannedFrom& from, const Streams& streams);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// tbx start: wakes a cluster that tbx stop sent to sleep, and says when it works again.
+// tbx start: starts a cluster again after tbx stop, and says when the cluster works.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -15,12 +15,12 @@
 namespace tbx {
 namespace {
 
-/// Nothing was ever made, or nothing is left, as far as the host tells.
+/// Whether the host answered, and has nothing of this cluster.
 bool is_absent(const ClusterSpec& spec, const Observed& found) {
   return found.host.presence == Presence::present && !is_on_host(Ownership(spec, found));
 }
 
-/// What runs again disturbs nobody. To make a VM anew is more than was asked for.
+/// Starting VMs needs no confirmation. Recreating a deleted VM does, because the user did not ask for that.
 bool needs_agreement(const Plan& plan) {
   return std::ranges::any_of(plan.actions,
                              [](const Action& action) { return std::holds_alternative<CreateMachine>(action.op); });
@@ -39,7 +39,7 @@ std::string awake_text(const ClusterSpec& spec, const Observed& found) {
   return text + ".";
 }
 
-/// An edit of the evening is no surprise of the morning: only an apply makes it so.
+/// `tbx start` does not apply edits of the file. This text says how many actions wait for an apply.
 std::string waiting_text(const Plan& left, const std::string& arguments) {
   const std::size_t count = left.actions.size() + left.refused.size();
   if (count == 0) return {};

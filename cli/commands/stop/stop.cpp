@@ -1,4 +1,4 @@
-// tbx stop: shuts all VMs of the cluster down, and writes into their marks that this is meant to be so.
+// tbx stop: shuts all VMs of the cluster down, and records in their marks that they are off on purpose.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -28,7 +28,7 @@ ExitCode run_command(const StopArguments& arguments, Streams& streams) {
   const std::optional<Session> session =
       open_session(arguments.spec, arguments.sim, "stop", streams, NeededSecrets::none);
   if (!session) return ExitCode::failed;
-  // Pods and charts have no say in it.
+  // A stop does not depend on Kubernetes or Helm, so tbx does not ask them.
   std::vector<Provider*> providers = session->outside->only({System::hyperv, System::talos});
   Observed found = look_at(*session, providers, streams);
   Plan plan = make_sleep_plan(session->mask(session->spec), found);

@@ -86,7 +86,7 @@ std::string tools_to_text(const ToolsOfCluster& found, const TextStyle& style) {
     out += padded(tool.needed.name, name_width) + padded(range_text(tool.needed.fitting), range_width) +
            padded(tool.version.empty() ? "-" : tool.version, version_width) +
            painted(tool.verdict == ToolVerdict::fits ? Ink::green : Ink::red, verdict_text(tool.verdict), style) + '\n';
-    // On a line of its own, since it is often long, and whole, so that it can be copied.
+    // The path is often long, so it gets a line of its own. It is not wrapped, so that it can be copied.
     if (!tool.program.empty()) out += std::string(name_width, ' ') + printable(tool.program) + '\n';
   }
   return out;

@@ -16,32 +16,32 @@ enum class ToolVerdict {
   missing,
   too_old,
   too_new,
-  broken,  ///< it does not run, or tells no version
+  broken,  ///< the tool does not run, or reports no version
 };
 BOOST_DESCRIBE_ENUM(ToolVerdict, fits, missing, too_old, too_new, broken)
 
 struct PresentTool {
   NeededTool needed;
   ToolVerdict verdict = ToolVerdict::missing;
-  std::string version;  ///< "1.13.12"; empty: it is missing or broken
-  std::string program;  ///< its path; empty: it is missing
+  std::string version;  ///< "1.13.12"; empty if the tool is missing or broken
+  std::string program;  ///< the tool's path; empty if the tool is missing
 };
 
-/// Asks each for its version.
+/// Finds each tool, and asks it for its version.
 std::vector<PresentTool> look_for_tools(const std::vector<NeededTool>& needed);
 
-/// For whom they are.
+/// The tools, with the cluster and the versions that they have to fit.
 struct ToolsOfCluster {
   std::string cluster;
-  std::string talos;       ///< with the leading v
-  std::string kubernetes;  ///< the same
+  std::string talos;       ///< the version of Talos, with the leading v
+  std::string kubernetes;  ///< the version of Kubernetes, with the leading v
   std::vector<PresentTool> tools;
 };
 
 std::string tools_to_text(const ToolsOfCluster& found, const TextStyle& style);
 std::string tools_to_json(const ToolsOfCluster& found);
 
-/// Without the leading v.
+/// Formats a version without the leading v.
 std::string plain_version(const Version& version);
 
 }  // namespace tbx

@@ -1,4 +1,5 @@
-// tbx tools: which talosctl, kubectl and helm the cluster needs, which are there, and with --install the fitting ones.
+// tbx tools: shows which talosctl, kubectl and helm the cluster needs and which are installed. --install downloads
+// them.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -31,7 +32,7 @@ std::vector<std::string> talos_releases_of(const Observed& found) {
   return releases;
 }
 
-/// A living cluster is asked which versions it runs: its file may name none, or one that is several upgrades away.
+/// Asks an existing cluster which versions it runs: its file may name none, or one that is several upgrades away.
 Needs find_needs(const Session& session, const Streams& streams) {
   CredentialReader credentials(session.folder);
   const bool is_simulated = session.outside->is_simulated();
