@@ -23,10 +23,10 @@ left_out=(
   Mask.ShowsNewWithoutAKeyAndAFingerprintWithOne                        # a process in which no test kept a secret before
   Misleading.ChartsOfARepositoryAreNoFolders                            # backslashes that are no separators
   Misleading.FilesAndTextsAreToldApart                                  # backslashes that are no separators
-  Notify.GivesTheSecretOfAWebhookOnceAndTriesIt                         # curl, which Windows has and wine has not
+  Notify.ANewWebhookGetsASecretAndASignedTestMessage                    # curl, which Windows has and wine has not
   PlanFile.FollowsALinkToTheFolderAndNotOneToTheFile                    # symbolic links
   PlanFile.OfAnAbsoluteValueFileTellsTheRelativeWayOrOnlyItsName        # /far is no absolute path
-  TravellingPlans.DisturbAtMostWhatTheyMay                              # replacing a file that is open
+  TravellingPlans.AtMostRefusesAPlanWithAHigherImpact                   # replacing a file that is open
   UsersKubeconfig.AMergeKeepsTheFilesModeAndSymbolicLink                # symbolic links
   WorldFile.AConvergedWorldComesBackTheSame                             # replacing a file that is open
   WriteArchive.TarUnpacksTheArchiveToTheSameTexts                       # tar, which Windows has and wine has not

@@ -1,4 +1,4 @@
-// Which file a command takes where none is named.
+// Which cluster file a command uses if the user names none.
 #include <filesystem>
 #include <map>
 
@@ -14,7 +14,7 @@ class FileOfFolder : public CommandTest {
   }
 };
 
-TEST_F(FileOfFolder, IsClusterYamlElseTheOnlyClusterOfTbx) {
+TEST_F(FileOfFolder, TheDefaultFileIsClusterYamlOrTheOnlyClusterFile) {
   const std::string pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: tbx/v1}\n";
   struct Row {
     std::map<std::string, std::string> files;
@@ -41,9 +41,9 @@ TEST_F(FileOfFolder, IsClusterYamlElseTheOnlyClusterOfTbx) {
   }
 }
 
-TEST_F(FileOfFolder, IsNamedByCommandsThatChangeSomething) {
+TEST_F(FileOfFolder, CommandsThatChangeSomethingSayWhichFileTheyUse) {
   write("home.yaml", cluster("home", "{workers: {count: 1}}"));
-  expect(1, "apply --sim w.json");  // nobody can be asked
+  expect(1, "apply --sim w.json");  // without a terminal, tbx can't ask for confirmation
   EXPECT_TRUE(expect(0, "apply --sim w.json --yes").err.starts_with("Using home.yaml.\n"));
   EXPECT_EQ(expect(0, "plan --sim w.json").err, "") << "one that only looks does not";
   EXPECT_EQ(expect(0, "status --sim w.json").out, expect(0, "status home.yaml --sim w.json").out);
@@ -58,7 +58,7 @@ TEST_F(FileOfFolder, IsNamedByCommandsThatChangeSomething) {
 }
 
 // A script with an empty variable may have meant another file.
-TEST_F(FileOfFolder, LosesNoDataUnlessSomebodyIsAskedOrNamesIt) {
+TEST_F(FileOfFolder, DeletingDataNeedsAConfirmationOrANamedFile) {
   write("cluster.yaml", cluster("lab", "{workers: {count: 1}}"));
   expect(0, "apply --sim w.json --yes");
   EXPECT_TRUE(contains(expect(1, "destroy --sim w.json --yes").err, "tbx destroy cluster.yaml --yes"));

@@ -1,4 +1,4 @@
-// `tbx` in WSL starts tbx.exe. Here scripts stand in for Windows' program and for WSL's own.
+// `tbx` in WSL starts tbx.exe. In these tests, shell scripts stand in for tbx.exe and wslpath.
 #include "cli/from_wsl.h"
 
 #include <unistd.h>
@@ -34,7 +34,7 @@ class FromWsl : public CommandTest {
     fs::permissions("bin/" + name, fs::perms::owner_all);
   }
 
-  /// Empty: tbx of Linux does the work.
+  /// Returns the exit code of tbx.exe, or nothing if the Linux tbx runs the command itself.
   std::optional<int> ask(const std::string& line) {
     std::istringstream in;
     std::ostringstream out;
@@ -64,7 +64,7 @@ TEST_F(FromWsl, StartsTbxExeWithTheSameWordsInTheSameFolder) {
   EXPECT_FALSE(contains(variables, "TBX_KUBECTL")) << "Windows can't run it";
 }
 
-TEST_F(FromWsl, DoesItselfWhatNeedsNoHost) {
+TEST_F(FromWsl, CommandsThatNeedNoHostDoNotStartTbxExe) {
   for (const char* line : {"plan --sim w.json", "plan --from snapshot.json", "validate", "completion bash",
                            "kubeconfig", "--version", "plan --no-such-option"}) {
     EXPECT_EQ(ask(line), std::nullopt) << line;
@@ -123,7 +123,7 @@ TEST_F(FromWsl, MakesTheFolderOfCredentialsPrivate) {
   EXPECT_FALSE(exists("_out"));
 }
 
-TEST_F(FromWsl, PassesSignalsOn) {
+TEST_F(FromWsl, SignalsAreForwardedToTbxExe) {
   program("tbx.exe", "trap 'exit 7' TERM\ntouch ready\nwhile :; do sleep 0.05; done");
   const std::jthread other([] {
     while (!exists("ready")) std::this_thread::sleep_for(std::chrono::milliseconds(10));

@@ -1,9 +1,9 @@
-# Holds the project's scripts against the Windows on which this runs: each one parses in its PowerShell, and its commands,
-# those of the real module Hyper-V too, have the parameters with which tbx calls them. Prints a line for each problem; then the
-# exit code is 1. Parameters from a hashtable (@name) are not seen.
+# Checks the project's scripts against this Windows. Each script has to parse in its PowerShell. Each command, including
+# those of the real Hyper-V module, has to accept the parameters that tbx passes. Prints a line for each problem, and
+# then exits with code 1. Parameters from a hashtable (@name) are not checked.
 $ErrorActionPreference = 'Stop'
 $root = Split-Path -Parent (Split-Path -Parent $PSScriptRoot)
-# Those that run on a user's host. Of the others only the syntax is checked, since they bring their own commands.
+# These scripts run on a user's host. The others get only a syntax check, since they define their own commands.
 $real = @(Get-ChildItem -Path "$root/providers/hyperv/scripts/*.ps1",
   "$root/scripts/try_on_windows.ps1")
 $others = @(Get-ChildItem -Path "$root/tests/hyperv_host", "$root/tests/windows", "$root/scripts/windows" -Recurse -File |
@@ -22,7 +22,7 @@ function Read-Script($file) {
   return $tree
 }
 
-# A parameter may be shortened if only one begins like that, and may have other names.
+# A call may use a parameter's alias, or a prefix that matches only one parameter.
 function Test-Parameter($command, [string]$name) {
   $known = @($command.Parameters.Values | ForEach-Object { $_.Name; $_.Aliases })
   return $known -contains $name -or @($command.Parameters.Keys | Where-Object { $_ -like "$name*" }).Count -eq 1

@@ -1,4 +1,4 @@
-// The lab's tools are programs of Linux: on Windows, commands run in the embedded world alone.
+// The lab's tools are Linux programs, so on Windows the tests run commands only in the simulated world.
 #include "tests/support/lab/lab.h"
 
 namespace tbx::test {

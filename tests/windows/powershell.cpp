@@ -1,5 +1,5 @@
-// Stands for powershell.exe under wine, which gives a Linux program no pipes: words, input and outputs go over a socket
-// to powershell_server.py, which runs the engine. TBX_BRIDGE names its port on loopback.
+// Stands in for powershell.exe under wine. wine gives a Linux program no pipes, so arguments, input and output go over
+// a socket to powershell_server.py, which runs the engine. TBX_BRIDGE names the server's port on loopback.
 #include <winsock2.h>
 
 #include <windows.h>
@@ -50,9 +50,9 @@ int main(int argc, char** argv) {
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   if (connect(server, reinterpret_cast<sockaddr*>(&address), sizeof address) != 0) return 97;
   for (int i = 1; i < argc; ++i) send_word(server, argv[i]);
-  send_word(server, "");  // no word of tbx's is empty
+  send_word(server, "");  // an empty word ends the list, since tbx passes no empty argument
   std::thread(pass_input_on, server).detach();
-  // Frames: which stream, or 0 for the exit code; size; content.
+  // Each frame has a stream number, a size and the content. For stream 0, the size is the exit code.
   struct {
     std::uint32_t stream, size;
   } head;

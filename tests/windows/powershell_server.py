@@ -31,7 +31,7 @@ def words(connection: socket.socket) -> list[str]:
 
 
 def pass_input_on(connection: socket.socket, to: IO[bytes]) -> None:
-    # One of the two may have ended, which ends the other.
+    # The client or the engine may have ended already. Closing the input then ends the engine, too.
     with contextlib.suppress(OSError):
         while part := connection.recv(65536):
             to.write(part)

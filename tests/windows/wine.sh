@@ -2,8 +2,8 @@
 # Runs a program for Windows under wine, without a window and in UTF-8.
 # usage: tests/windows/wine.sh PROGRAM [ARGUMENT …]
 #   TBX_WINE_FOLDER    the working folder
-#   TBX_WINE_ENGINE    a PowerShell engine of Linux: the program gets TBX_BRIDGE for powershell.cpp, which asks it
-#   TBX_WINE_INTERRUPT seconds after which it gets a Ctrl-C
+#   TBX_WINE_ENGINE    a PowerShell engine for Linux; powershell.cpp reaches it at the port in TBX_BRIDGE
+#   TBX_WINE_INTERRUPT seconds after which the program gets a Ctrl-C
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 wine=$(command -v wine64 || echo /usr/lib/wine/wine64)
@@ -16,7 +16,7 @@ export WINEPREFIX=${TBX_WINE_PREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/tbx-windows
 unset DISPLAY WAYLAND_DISPLAY
 mkdir -p "$WINEPREFIX"
 
-# All sockets are its server's, which has to live where this program does: with the loopback device alone.
+# The wine server owns all sockets, so it has to run in the same loopback-only network namespace as this program.
 network=$(readlink /proc/self/ns/net)
 if [[ $(cat "$WINEPREFIX/network" 2>/dev/null || true) != "$network" ]]; then
   "$server" -k || true
@@ -24,7 +24,8 @@ if [[ $(cat "$WINEPREFIX/network" 2>/dev/null || true) != "$network" ]]; then
   echo "$network" >"$WINEPREFIX/network"
 fi
 if [[ ! -e $WINEPREFIX/system.reg ]]; then "$wine" wineboot -i >/dev/null 2>&1; "$server" -w; fi
-# By itself it ends 3 seconds after its last program, and a program that starts just then finds it gone.
+# Keep the server for 60 seconds. By default it ends 3 seconds after its last program, and a program that starts just
+# then fails.
 "$server" -p60 >/dev/null 2>&1 </dev/null || true
 
 if [[ -n ${TBX_WINE_ENGINE:-} ]]; then

@@ -14,7 +14,7 @@ foreach ($module in $stand_ins) {
   if (Test-Path -LiteralPath "$modules\$($module.Name)") { throw "$modules\$($module.Name) is there already" }
 }
 
-# As tbx starts it: what it must never find there is the real Hyper-V.
+# Starts PowerShell as tbx does, and makes sure that it finds the stand-in module, never the real Hyper-V.
 function Assert-StandIn {
   $powershell = $env:TBX_POWERSHELL
   if (-not $powershell) { $powershell = "$env:SystemRoot\System32\WindowsPowerShell\v1.0\powershell.exe" }

@@ -1,4 +1,4 @@
-// Words that people know from other tools: each leads to what does the work here.
+// tbx answers the commands and options of other tools with its own equivalent.
 #include "cli/arguments/other_words.h"
 
 #include <set>
@@ -11,7 +11,7 @@ namespace {
 
 struct Row {
   std::string typed;
-  std::string answer;  ///< a part of it
+  std::string answer;  ///< a part of the expected error
 };
 
 class OtherWordsTest : public CommandTest {
@@ -21,7 +21,7 @@ class OtherWordsTest : public CommandTest {
   }
 };
 
-TEST_F(OtherWordsTest, OfCommandsAreAnsweredWithOurs) {
+TEST_F(OtherWordsTest, CommandsOfOtherToolsGetAHintToOurs) {
   expect_answers({
       {"delete c.yaml", "unknown command \"delete\": tbx destroy cluster.yaml deletes the whole cluster, tbx remove"},
       {"up", "tbx apply cluster.yaml"},
@@ -42,7 +42,7 @@ TEST_F(OtherWordsTest, OfCommandsAreAnsweredWithOurs) {
   });
 }
 
-TEST_F(OtherWordsTest, OfOptionsAreAnsweredWithOurs) {
+TEST_F(OtherWordsTest, OptionsOfOtherToolsGetAHintToOurs) {
   expect_answers({
       {"apply c.yaml --auto-approve", "unknown option \"--auto-approve\": write --yes"},
       {"apply c.yaml -auto-approve", "write --yes"},
@@ -57,7 +57,7 @@ TEST_F(OtherWordsTest, OfOptionsAreAnsweredWithOurs) {
   });
 }
 
-TEST_F(OtherWordsTest, AreNotTakenForTheNamesOfFiles) {
+TEST_F(OtherWordsTest, ALongOptionWithOneDashIsNotReadAsAFileName) {
   write("c.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   expect_answers({
       {"plan c.yaml -out=p.json", "-out has to be --output, with two dashes"},
@@ -69,7 +69,7 @@ TEST_F(OtherWordsTest, AreNotTakenForTheNamesOfFiles) {
   EXPECT_TRUE(exists("plan.json"));
 }
 
-/// Programs may rely on such a file, and people who know kubectl don't want one.
+/// Scripts may rely on such a file, so tbx writes it. People who know kubectl don't expect it, so tbx warns.
 TEST_F(OtherWordsTest, AFileNamedLikeAFormatIsWrittenWithAWarning) {
   write("c.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   const std::string warning = "warning: --output is the name of a file, so tbx writes a file called json. ";
@@ -80,12 +80,12 @@ TEST_F(OtherWordsTest, AFileNamedLikeAFormatIsWrittenWithAWarning) {
       contains(expect(0, "observe c.yaml --sim w.json -o json").err, warning + "Without --output, tbx prints JSON"));
 }
 
-TEST_F(OtherWordsTest, NothingAtAllIsAnsweredWithTheHelp) {
+TEST_F(OtherWordsTest, NoArgumentsShowTheHelpAndVersionHasSeveralSpellings) {
   EXPECT_EQ(expect(1, "").out, expect(0, "--help").out);
   for (const char* version : {"version", "-v", "-version"}) EXPECT_EQ(expect(0, version).out, expect(0, "-V").out);
 }
 
-TEST(OtherWords, AreNoneOfOursAndLeadOnlyToWhatThereIs) {
+TEST(OtherWords, HintsShadowNoCommandAndNameOnlyExistingOnes) {
   std::set<std::string> words;
   for (const OtherWords& row : other_commands()) {
     for (const std::string& word : words_of(std::string(row.words))) {

@@ -42,7 +42,7 @@ spec:
   }
 };
 
-TEST_F(AcceptTest, ShowsTheNumberApartFromDrift) {
+TEST_F(AcceptTest, AnAcceptedNumberIsShownApartFromDrift) {
   EXPECT_TRUE(contains(drift(2).out, "is 3, should be 1"));
 
   write_lab(entry("[1, 5]"));
@@ -64,13 +64,13 @@ TEST_F(AcceptTest, ShowsTheNumberApartFromDrift) {
   }
 }
 
-TEST_F(AcceptTest, EndsWithItsRangeAndWithItsLastDay) {
+TEST_F(AcceptTest, ANumberIsDriftOutsideItsRangeOrAfterItsLastDay) {
   write_lab(entry("[1, 2]"));
   EXPECT_TRUE(contains(drift(2).out, "is 3, should be 1"));
 
   write_lab(entry("[1, 5]"));
   expect(0, "apply cluster.yaml --sim w.json --yes");
-  write_lab(entry("[1, 5]", "2026-01-31"));  // as applied, and then the day passed
+  write_lab(entry("[1, 5]", "2026-01-31"));  // as if the file had been applied with this date, which has now passed
   const std::string applied = "w.json.out/lab/applied.json";
   write(applied, replaced(read(applied), "2999-12-31", "2026-01-31"));
   const CommandResult over = drift(2);
@@ -78,20 +78,20 @@ TEST_F(AcceptTest, EndsWithItsRangeAndWithItsLastDay) {
   EXPECT_TRUE(contains(over.err, "2026-01-31 has passed"));
 }
 
-TEST_F(AcceptTest, AnUpgradeForAnotherReasonLeavesTheNumberAlone) {
+TEST_F(AcceptTest, AnUpgradeForAnotherReasonKeepsTheAcceptedNumber) {
   write_lab(entry("[1, 5]"));
   expect(0, "world w.json edit-release traefik logs.general.level=DEBUG");
   expect(0, "apply cluster.yaml --sim w.json --yes");
   EXPECT_TRUE(contains(drift(0).out, "is 3, but the chart says 1"));
 }
 
-TEST_F(AcceptTest, HelmAsksTbxForTheNumbersToLeaveAlone) {
+TEST_F(AcceptTest, CarryNumbersWritesAcceptedNumbersIntoAManifest) {
   write("carried.json", R"({"namespace": "web", "numbers": {"Deployment web/web spec.replicas": 3}})");
   const std::string manifest = "kind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1}\n";
   EXPECT_TRUE(contains(expect(0, "--carry-numbers carried.json", manifest).out, R"("spec":{"replicas":3})"));
 }
 
-TEST_F(AcceptTest, TheWatchSaysNothingOfItAndSinceWhenTheRestDiffers) {
+TEST_F(AcceptTest, WatchIgnoresAnAcceptedNumberAndRecordsWhenOtherDriftBegan) {
   write_lab(entry("[1, 5]"));
   expect(0, "world w.json set lab-worker-01 cpus=8");
   for (int look = 0; look < 4; ++look) {

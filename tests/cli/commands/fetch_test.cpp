@@ -9,7 +9,7 @@ class Fetch : public CommandTest {
   Fetch() { expect(0, "init lab"); }
 };
 
-TEST_F(Fetch, BringsWhatTheNextApplyNeedsAndSaysSoTheSecondTime) {
+TEST_F(Fetch, FetchDownloadsOnceWhatTheNextApplyNeeds) {
   EXPECT_TRUE(contains(expect(0, "fetch cluster.yaml --sim w.json").out,
                        "Everything that new nodes of lab need is now on this computer"));
   EXPECT_TRUE(contains(expect(0, "fetch cluster.yaml --sim w.json").out, "was already on this computer"));
@@ -20,7 +20,7 @@ TEST_F(Fetch, BringsWhatTheNextApplyNeedsAndSaysSoTheSecondTime) {
   EXPECT_TRUE(contains(expect(0, "plan cluster.yaml --sim w.json").out, "nothing to do"));
 }
 
-TEST_F(Fetch, ItsMediumStaysInTheDrivesOfAnOlderTalosUntilTheUpgrade) {
+TEST_F(Fetch, AnOlderTalosKeepsTheImageIsoUntilItsUpgrade) {
   const auto write_release = [](const std::string& talos) {
     write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {talos: {version: " + talos +
                               "}, kubernetes: {version: v1.34.12}, workers: {count: 1}}\n");
@@ -35,12 +35,12 @@ TEST_F(Fetch, ItsMediumStaysInTheDrivesOfAnOlderTalosUntilTheUpgrade) {
   EXPECT_TRUE(contains(told, "eject the ISO with container images"));
 }
 
-TEST_F(Fetch, SaysBeforeItBeginsThatASimulatedHostHasNothingToCarry) {
+TEST_F(Fetch, ABundleOfASimulatedHostIsRefused) {
   EXPECT_TRUE(contains(expect(1, "fetch cluster.yaml --sim w.json --bundle lab.cpio").err, "leave out --bundle"));
   EXPECT_FALSE(exists("lab.cpio"));
 }
 
-TEST_F(Fetch, LikeWhateverWritesAFileLeavesTheClustersOwnAlone) {
+TEST_F(Fetch, OutputFilesNeverOverwriteTheClusterFile) {
   const std::string spec = read("cluster.yaml");
   for (const char* words : {"observe cluster.yaml --sim w.json -o cluster.yaml",
                             "doctor cluster.yaml --sim w.json --report cluster.yaml"}) {

@@ -24,10 +24,10 @@ class KubeconfigCommand : public CommandTest {
 
   const std::string of_user_ = "w.json.out/.kube/config";
   const std::string of_cluster_ = "w.json.out/lab/kubeconfig";
-  EnvironmentVariable kubeconfig_{"KUBECONFIG", "own"};  // which no rehearsal may touch
+  EnvironmentVariable kubeconfig_{"KUBECONFIG", "own"};  // no rehearsal may touch this file
 };
 
-TEST_F(KubeconfigCommand, PrintsThePathAloneOnStdout) {
+TEST_F(KubeconfigCommand, KubeconfigPrintsOnlyItsPathOnStdout) {
   EXPECT_TRUE(contains(run("", 1), "lab has no kubeconfig yet: run tbx apply cluster.yaml"));
   expect(0, "apply --sim w.json --yes");
   const CommandResult result = expect(0, "kubeconfig cluster.yaml --sim w.json");
@@ -40,7 +40,7 @@ TEST_F(KubeconfigCommand, PrintsThePathAloneOnStdout) {
   EXPECT_TRUE(contains(run(" --merge --remove", 1), "--merge and --remove can't be combined"));
 }
 
-TEST_F(KubeconfigCommand, MergesTheClusterAndEachApplyUpdatesTheEntries) {
+TEST_F(KubeconfigCommand, EachApplyUpdatesAMergedKubeconfig) {
   expect(0, "apply --sim w.json --yes");
   EXPECT_EQ(run(" --merge"), (std::filesystem::current_path() / of_user_).make_preferred().string() + "\n");
   EXPECT_TRUE(contains(read(of_user_), "current-context: lab\n"));
@@ -62,7 +62,7 @@ TEST_F(KubeconfigCommand, MergesTheClusterAndEachApplyUpdatesTheEntries) {
   EXPECT_EQ(read("own"), "untouched\n");
 }
 
-TEST_F(KubeconfigCommand, SaysWhatToDoIfTheFileCanNotBeEdited) {
+TEST_F(KubeconfigCommand, AKubeconfigMergeThatConflictsSaysWhatToDo) {
   expect(0, "apply --sim w.json --yes");
   std::filesystem::create_directories("w.json.out/.kube");
   const std::string other = "clusters:\n- name: lab\n  cluster: {server: https://other}\n";

@@ -23,13 +23,13 @@ class ListCommand : public CommandTest {
     expect(0, "apply " + folder + "/cluster.yaml --sim w.json --yes");
   }
 
-  /// As tbx shows it.
+  /// Returns the path of the folder's cluster file, as tbx prints it.
   static std::string file_in(const std::string& folder) {
     return (std::filesystem::current_path() / folder / "cluster.yaml").make_preferred().string();
   }
 };
 
-TEST_F(ListCommand, ShowsWhatEachClusterTakesAndWhereItsFileIs) {
+TEST_F(ListCommand, ListShowsTheResourcesAndTheFileOfEachCluster) {
   EXPECT_EQ(expect(0, "list --sim w.json").out, "This host has no cluster that tbx made.\n");
   make_cluster("home", "lab");
   make_cluster("office", "work");
@@ -46,7 +46,7 @@ TEST_F(ListCommand, ShowsWhatEachClusterTakesAndWhereItsFileIs) {
                         file_in("home"), file_in("office")));
 }
 
-TEST_F(ListCommand, PrintsJsonAsItsSchemaSays) {
+TEST_F(ListCommand, TheJsonOfListMatchesItsSchema) {
   make_cluster("home", "lab");
   expect(0, "stop home/cluster.yaml --sim w.json --yes");
   const json document = json::parse(expect(0, "list --sim w.json --format json").out);
@@ -65,7 +65,7 @@ TEST_F(ListCommand, PrintsJsonAsItsSchemaSays) {
   EXPECT_EQ(document.at("other_machines"), 0);
 }
 
-TEST_F(ListCommand, PrintsNothingIfTheHostDoesNotAnswer) {
+TEST_F(ListCommand, ListPrintsNothingIfTheHostDoesNotAnswer) {
   make_cluster("home", "lab");
   expect(0, "world w.json hide hyperv");
   const CommandResult result = expect(4, "list --sim w.json --format json");

@@ -37,7 +37,7 @@ TEST_F(Notify, AddsListsAndRemovesReceiversByTheirHosts) {
   EXPECT_TRUE(contains(notify("--kind slack", 1).err, "--kind works only with --add"));
 }
 
-TEST_F(Notify, GivesTheSecretOfAWebhookOnceAndTriesIt) {
+TEST_F(Notify, ANewWebhookGetsASecretAndASignedTestMessage) {
   const HttpServer server([](const std::string& request) {
     return http_status(request.find("\r\nwebhook-signature: v1,") == std::string::npos ? 400 : 200);
   });

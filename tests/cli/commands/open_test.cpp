@@ -41,7 +41,7 @@ TEST_F(OpenCommand, ListsTheDashboardsIfTheUserNamesNone) {
   EXPECT_TRUE(contains(expect(1, "open grafna --sim w.json").err, "lab has no route \"grafna\": did you mean"));
 }
 
-TEST_F(OpenCommand, SaysThatTheClusterIsStopped) {
+TEST_F(OpenCommand, OpenSaysThatTheClusterIsStopped) {
   write("cluster.yaml", replaced(read("cluster.yaml"), ", shop.lab.local: {service: shop/web, port: 80}", ""));
   expect(0, "apply --sim w.json --yes");
   expect(0, "stop --sim w.json --yes");

@@ -1,4 +1,4 @@
-// A lab sleeps over night: the evening, whoever looks at it meanwhile, and the morning.
+// tbx stop and tbx start, and what the other commands do while the cluster is stopped.
 #include <nlohmann/json.hpp>
 
 #include "tests/support/command_line.h"
@@ -40,7 +40,7 @@ class StopStart : public CommandTest {
   }
 };
 
-TEST_F(StopStart, FromOneEveningToTheNext) {
+TEST_F(StopStart, AStoppedClusterStartsAgainAfterItsAddressesChanged) {
   const CommandResult evening = stop();
   EXPECT_TRUE(contains(evening.out, "\n" + std::string(is_asleep)));
   EXPECT_LT(evening.err.find("done   stop machine lab-worker-02"), evening.err.find("start  stop machine lab-cp-01"));
@@ -54,7 +54,7 @@ TEST_F(StopStart, FromOneEveningToTheNext) {
   EXPECT_EQ(expect(0, "drift cluster.yaml --sim w.json").out, is_asleep);
 }
 
-TEST_F(StopStart, WhoeverLooksAtNightIsToldSo) {
+TEST_F(StopStart, PlanDriftAndStatusSayThatTheClusterIsStopped) {
   stop();
   EXPECT_EQ(expect(0, "plan cluster.yaml --sim w.json --detailed-exitcode").out, is_asleep);
   EXPECT_EQ(expect(0, "drift cluster.yaml --sim w.json").out, is_asleep);
@@ -66,7 +66,7 @@ TEST_F(StopStart, WhoeverLooksAtNightIsToldSo) {
   EXPECT_TRUE(json::parse(expect(0, "drift cluster.yaml --sim w.json --format json").out).at("asleep").get<bool>());
 }
 
-TEST_F(StopStart, AnApplyChangesNothingThatIsAsleepAndDoesNotPassForDone) {
+TEST_F(StopStart, ApplyRefusesAStoppedCluster) {
   expect(0, "plan cluster.yaml --sim w.json -o of-the-day.tbxplan");
   stop();
   expect(0, "plan cluster.yaml --sim w.json -o of-the-night.tbxplan");
@@ -78,7 +78,7 @@ TEST_F(StopStart, AnApplyChangesNothingThatIsAsleepAndDoesNotPassForDone) {
   EXPECT_EQ(stop().out, is_asleep);
 }
 
-TEST_F(StopStart, WhatWasEditedInTheEveningWaitsForAnApply) {
+TEST_F(StopStart, StartDoesNotApplyEditsOfTheFile) {
   stop();
   write("cluster.yaml", replaced(lab, "count: 2", "count: 3"));
   const std::string morning = start().out;
@@ -89,7 +89,7 @@ TEST_F(StopStart, WhatWasEditedInTheEveningWaitsForAnApply) {
   expect_all_well();
 }
 
-TEST_F(StopStart, AsksBeforeItStopsAndNotBeforeItStarts) {
+TEST_F(StopStart, StopAsksForConfirmationAndStartDoesNot) {
   EXPECT_TRUE(contains(expect(1, "stop cluster.yaml --sim w.json").err, "--yes"));
   EXPECT_TRUE(contains(expect(1, "stop cluster.yaml --sim w.json", "n\n", Stage::terminal).err,
                        "Stop lab in the simulated world w.json?"));
@@ -99,7 +99,7 @@ TEST_F(StopStart, AsksBeforeItStopsAndNotBeforeItStarts) {
   EXPECT_TRUE(start().out.starts_with("lab runs: ")) << "there is nothing to do";
 }
 
-TEST_F(StopStart, GoesOnWhereOneVmWasStartedByHand) {
+TEST_F(StopStart, StopAndStartWorkAfterAVmWasStartedByHand) {
   stop();
   expect(0, "world w.json power-on lab-worker-01");
   const std::string said = expect(0, "drift cluster.yaml --sim w.json").out;
@@ -110,7 +110,7 @@ TEST_F(StopStart, GoesOnWhereOneVmWasStartedByHand) {
   expect_all_well();
 }
 
-TEST_F(StopStart, MakesAVmThatWasDeletedMeanwhileAnewIfItsOwnerAgrees) {
+TEST_F(StopStart, StartRecreatesADeletedVmOnlyAfterConfirmation) {
   for (const std::string node : {"lab-worker-01", "lab-cp-01"}) {
     stop();
     expect(0, "world w.json delete-machine " + node);
@@ -121,7 +121,7 @@ TEST_F(StopStart, MakesAVmThatWasDeletedMeanwhileAnewIfItsOwnerAgrees) {
   }
 }
 
-TEST_F(StopStart, BeginsNothingWhileNobodyKnowsWhatWouldBeLost) {
+TEST_F(StopStart, StopIsRefusedWhileTalosCannotBeChecked) {
   expect(0, "world w.json hide talos");
   const CommandResult refused = expect(3, "stop cluster.yaml --sim w.json --yes");
   EXPECT_TRUE(contains(refused.out + refused.err, "(unknown-is-not-absent)"));
@@ -129,7 +129,7 @@ TEST_F(StopStart, BeginsNothingWhileNobodyKnowsWhatWouldBeLost) {
   expect_all_well();
 }
 
-TEST_F(StopStart, DestroysWhatIsAsleep) {
+TEST_F(StopStart, AStoppedClusterCanBeDestroyed) {
   stop();
   expect(0, "destroy cluster.yaml --sim w.json --yes");
   EXPECT_EQ(expect(0, "world w.json show").out.find("lab-"), std::string::npos);

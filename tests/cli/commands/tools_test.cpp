@@ -16,7 +16,7 @@ using Lines = std::vector<std::string>;
 
 const std::string talos = "github.com/siderolabs/talos/releases/download/v1.13.12/";
 
-/// The PATH has curl alone, and the user no tool yet.
+/// The PATH has only curl, and the user has no tools yet.
 class Tools : public CommandTest {
  protected:
   Tools() {
@@ -37,7 +37,7 @@ class Tools : public CommandTest {
     fs::permissions("bin/" + tool, fs::perms::owner_all);
   }
 
-  /// What lies in tbx' own folder, sorted.
+  /// Returns the names of the files in tbx's own tools folder, sorted.
   static Lines own_files() {
     Lines names;
     if (!fs::exists("data/tbx/tools")) return names;
@@ -47,7 +47,7 @@ class Tools : public CommandTest {
     return names;
   }
 
-  /// The address of a file, by a part of it.
+  /// Returns the address of the published file whose address contains `part`.
   std::string published(const std::string& part) const {
     for (const auto& [name, bytes] : publisher_.files) {
       if (name.find(part) != std::string::npos) return name;
@@ -62,7 +62,7 @@ class Tools : public CommandTest {
   std::optional<EnvironmentVariable> path_;
 };
 
-TEST_F(Tools, SaysWhatIsNeededAndFetchesNothingUnasked) {
+TEST_F(Tools, ListsNeededToolsAndDownloadsNoneWithoutInstall) {
   add_to_path("talosctl", "v1.12.6");
   add_to_path("helm", "v3.18.0");
   const CommandResult result = expect(1, "tools cluster.yaml");
@@ -102,7 +102,7 @@ TEST_F(Tools, InstallFetchesOnlyWhatDoesNotFit) {
   EXPECT_EQ(own_files(), Lines{"talosctl-1.13.12"});
 }
 
-TEST_F(Tools, ThatNameImagesAreOfTheVeryReleaseOfTalosFetchedOnlyWhereAnotherOneIsThere) {
+TEST_F(Tools, TheExactTalosctlIsDownloadedOnlyIfItIsMissing) {
   LocalTools tools;
   add_to_path("talosctl", "v1.13.5");
   EXPECT_EQ(exact_talosctl(tools, "v1.13.5", {}).value(), here_ / "bin/talosctl");
@@ -113,7 +113,7 @@ TEST_F(Tools, ThatNameImagesAreOfTheVeryReleaseOfTalosFetchedOnlyWhereAnotherOne
   EXPECT_EQ(publisher_.asked().size(), requests);
 }
 
-TEST_F(Tools, SeveralReleasesLieSideBySide) {
+TEST_F(Tools, SeveralReleasesOfAToolAreInstalledSideBySide) {
   expect(0, "tools cluster.yaml --install");
   publisher_.publish("talosctl", "v1.11.6");
   write("old.yaml",
@@ -134,7 +134,7 @@ TEST_F(Tools, ADownloadThatBreaksOffGoesOnWhereItStopped) {
   EXPECT_EQ(publisher_.asked(), (Lines{talos + "sha256sum.txt", file, file + " from 400", file + " from 800"}));
 }
 
-TEST_F(Tools, WhatAKilledTbxLeftIsNotFetchedAgain) {
+TEST_F(Tools, ThePartialDownloadOfAKilledTbxIsResumed) {
   const std::string whole = publisher_.files[published("talosctl-")];
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", whole.substr(0, 20));
@@ -144,7 +144,7 @@ TEST_F(Tools, WhatAKilledTbxLeftIsNotFetchedAgain) {
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6", "talosctl-1.13.12"}));
 }
 
-TEST_F(Tools, ALeftoverOfAnotherFileDoesNoHarm) {
+TEST_F(Tools, APartialDownloadWithWrongBytesIsDiscarded) {
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", std::string(20, '?'));
   write("data/tbx/tools/kubectl-1.36.6.part-999999999", std::string(5000, '?'));
@@ -152,27 +152,27 @@ TEST_F(Tools, ALeftoverOfAnotherFileDoesNoHarm) {
   EXPECT_EQ(read("data/tbx/tools/kubectl-1.36.6"), program_text("kubectl", "v1.36.6"));
 }
 
-TEST_F(Tools, AServerThatCanNotGoOnIsAskedForTheWhole) {
+TEST_F(Tools, ADownloadRestartsIfTheServerCannotResume) {
   publisher_.knows_ranges = false;
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", publisher_.files[published("talosctl-")].substr(0, 20));
   expect(0, "tools cluster.yaml --install");
 }
 
-TEST_F(Tools, WhatHasAnotherChecksumIsNotKept) {
+TEST_F(Tools, ADownloadWithAWrongChecksumIsNotKept) {
   publisher_.files[published("talosctl-")] += "echo something else";
   const CommandResult result = expect(1, "tools cluster.yaml --install");
   EXPECT_TRUE(contains(result.err, "is damaged, or was changed on the way: its SHA-256 is not "));
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6"}));
 }
 
-TEST_F(Tools, AReleaseThatIsNotThereIsTold) {
+TEST_F(Tools, AMissingReleaseOfAToolIsReported) {
   publisher_.files.erase(talos + "sha256sum.txt");
   EXPECT_TRUE(contains(expect(1, "tools cluster.yaml --install").err,
                        "/sha256sum.txt can't be fetched: The requested URL returned error: 404"));
 }
 
-TEST_F(Tools, OneThatAVariableNamesComesBeforeAllOthers) {
+TEST_F(Tools, AToolNamedByAVariableTakesPrecedence) {
   add_to_path("old-talosctl", "v1.12.6");
   write("bin/old-talosctl", program_text("talosctl", "v1.12.6"));
   const EnvironmentVariable named("TBX_TALOSCTL", (here_ / "bin/old-talosctl").string());
@@ -181,14 +181,14 @@ TEST_F(Tools, OneThatAVariableNamesComesBeforeAllOthers) {
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6"}));
 }
 
-TEST_F(Tools, WhatDoesNotRunIsFetchedAnew) {
+TEST_F(Tools, AToolThatDoesNotRunIsDownloadedAgain) {
   expect(0, "tools cluster.yaml --install");
   write("data/tbx/tools/kubectl-1.36.6", "half a program");
   EXPECT_TRUE(contains(expect(1, "tools cluster.yaml").out, "kubectl   1.35 to 1.37   -          does not run"));
   expect(0, "tools cluster.yaml --install");
 }
 
-TEST_F(Tools, AClusterThatLivesNeedsWhatItRuns) {
+TEST_F(Tools, TheRunningTalosDecidesWhichTalosctlIsNeeded) {
   write("open.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {}\n");
   write("older.yaml", replaced(replaced(read("cluster.yaml"), "v1.13.12", "v1.11.6"), "v1.36.6", "v1.34.12"));
   expect(0, "apply older.yaml --sim world.json --yes");
@@ -197,7 +197,7 @@ TEST_F(Tools, AClusterThatLivesNeedsWhatItRuns) {
       << "an upgrade over two minor releases begins with the first";
 }
 
-TEST_F(Tools, TheJsonHasTheSame) {
+TEST_F(Tools, TheJsonOfToolsHasEachVerdictAndMatchesItsSchema) {
   add_to_path("talosctl", "v1.15.0");
   const auto document = nlohmann::json::parse(expect(1, "tools cluster.yaml --format json").out);
   EXPECT_EQ(schema_violations(document, "tools"), Lines{});

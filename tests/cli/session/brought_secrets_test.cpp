@@ -1,4 +1,4 @@
-// A second laptop or a runner: the cluster's secrets come there, and nothing shows them.
+// tbx brings a cluster's secrets to a second laptop or a CI runner, and never prints them.
 #include <filesystem>
 #include <map>
 
@@ -11,7 +11,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// `status` on a machine that reaches no host: it ends with 4, after it has looked for the secrets.
+/// These tests run `status` where no host answers. The command looks for the secrets, then exits with code 4.
 class BroughtSecrets : public CommandTest {
  protected:
   BroughtSecrets() {
@@ -23,7 +23,7 @@ class BroughtSecrets : public CommandTest {
     return read(source_root() + "/tests/recorded/talosctl-1.12.6/config/secrets.yaml");
   }
 
-  /// sops, as far as tbx asks it: prints clear.yaml, or says that it has no key.
+  /// Writes a fake sops, which prints clear.yaml or says that it has no key.
   static void put_sops(bool has_key) {
     write("sops", has_key ? "#!/bin/sh\ncat clear.yaml\n" : "#!/bin/sh\necho 'no identity matched' >&2\nexit 128\n");
     fs::permissions("sops", fs::perms::owner_all);
@@ -40,7 +40,7 @@ class BroughtSecrets : public CommandTest {
   const std::string file_ = "clusters/home-lab.secrets.sops.yaml";
 };
 
-TEST_F(BroughtSecrets, OfAVariableAreThoseOfTheCluster) {
+TEST_F(BroughtSecrets, SecretsFromAVariableAreCopiedAndNeverShown) {
   const EnvironmentVariable variable("TBX_SECRETS_HOME_LAB", secrets_of_talosctl());
   const EnvironmentVariable log("TBX_LOG", "calls.log");
   const CommandResult result = expect(4, "status clusters/cluster.yaml");
@@ -52,7 +52,7 @@ TEST_F(BroughtSecrets, OfAVariableAreThoseOfTheCluster) {
   EXPECT_EQ(expect(4, "status clusters/cluster.yaml").err.find("came from"), std::string::npos) << "once";
 }
 
-TEST_F(BroughtSecrets, OfAnEncryptedFileAreDecryptedOnlyWhereTheyAreMissing) {
+TEST_F(BroughtSecrets, TheSopsFileIsDecryptedOnlyIfSecretsAreMissing) {
   put_sops(true);
   write("clear.yaml", secrets_of_talosctl());
   write(file_, encrypted());
@@ -68,7 +68,7 @@ TEST_F(BroughtSecrets, OfAnEncryptedFileAreDecryptedOnlyWhereTheyAreMissing) {
   EXPECT_FALSE(exists(place_)) << "no other secrets are made in their place";
 }
 
-TEST_F(BroughtSecrets, InTheClearBesideTheFileAreRefused) {
+TEST_F(BroughtSecrets, ASopsFileWithUnencryptedKeysIsRefused) {
   const std::string clear = secrets_of_talosctl();
   for (const std::string& text : {clear, clear + "sops: {mac: x}\n",
                                   replaced(encrypted(), "key: 'ENC[AES256_GCM,data:aGVs]'", "key: LS0tLS1CRUdJTg==")}) {
@@ -79,7 +79,7 @@ TEST_F(BroughtSecrets, InTheClearBesideTheFileAreRefused) {
   }
 }
 
-TEST_F(BroughtSecrets, ThatAreNoneAreRefusedAndNotShown) {
+TEST_F(BroughtSecrets, InvalidSecretsAreRefusedAndNotShown) {
   const std::string whole = secrets_of_talosctl();
   const std::string simulated = "# Of a simulated cluster, made by tbx --sim: it opens no real one.\n" + whole;
   for (const std::string& text :
@@ -95,7 +95,7 @@ TEST_F(BroughtSecrets, ThatAreNoneAreRefusedAndNotShown) {
   }
 }
 
-TEST_F(BroughtSecrets, OfAnotherClusterDoNotReplaceThoseThatAreThere) {
+TEST_F(BroughtSecrets, SecretsOfAnotherClusterDoNotReplaceExistingOnes) {
   fs::create_directories("clusters/_out/home-lab");
   write(place_, replaced(secrets_of_talosctl(), "id: ", "id: x"));
   const EnvironmentVariable variable("TBX_SECRETS_HOME_LAB", secrets_of_talosctl());
@@ -105,14 +105,14 @@ TEST_F(BroughtSecrets, OfAnotherClusterDoNotReplaceThoseThatAreThere) {
   EXPECT_NE(read(place_), secrets_of_talosctl());
 }
 
-TEST_F(BroughtSecrets, AreOfNoUseToARehearsal) {
+TEST_F(BroughtSecrets, ARehearsalIgnoresTheRealSecrets) {
   const EnvironmentVariable variable("TBX_SECRETS_HOME_LAB", secrets_of_talosctl());
   expect(0, "apply clusters/cluster.yaml --yes --sim w.json");
   EXPECT_NE(read("w.json.out/home-lab/secrets.yaml"), secrets_of_talosctl());
   EXPECT_FALSE(exists("clusters/_out"));
 }
 
-TEST_F(BroughtSecrets, LetASavedLookBeComparedWhereTheyAre) {
+TEST_F(BroughtSecrets, APlanFromASnapshotUsesSecretsIfTheyAreAvailable) {
   put_sops(false);
   write(file_, encrypted());
   expect(0, "observe clusters/cluster.yaml --sim w.json -o s.json");
@@ -122,14 +122,14 @@ TEST_F(BroughtSecrets, LetASavedLookBeComparedWhereTheyAre) {
   EXPECT_TRUE(contains(expect(0, "plan clusters/cluster.yaml --from s.json").err, "secrets from TBX_SECRETS_HOME_LAB"));
 }
 
-/// TBX_OUT keeps the only copy where no checkout is cleaned.
+/// TBX_OUT keeps the only copy of the secrets outside the checkout, where no cleaning deletes it.
 class NamedFolder : public BroughtSecrets {
  protected:
   EnvironmentVariable secrets_{"TBX_SECRETS_HOME_LAB", secrets_of_talosctl()};
   const std::string keys_ = fs::absolute("keys").string();
 };
 
-TEST_F(NamedFolder, StandsInForTheOneBesideTheFile) {
+TEST_F(NamedFolder, TbxOutReplacesTheFolderBesideTheClusterFile) {
   const EnvironmentVariable folder("TBX_OUT", keys_);
   expect(4, "status clusters/cluster.yaml");
   EXPECT_TRUE(exists("keys/home-lab/secrets.yaml"));
@@ -139,7 +139,7 @@ TEST_F(NamedFolder, StandsInForTheOneBesideTheFile) {
   EXPECT_FALSE(exists("keys/home-lab"));
 }
 
-TEST_F(NamedFolder, HasToBeAWholePath) {
+TEST_F(NamedFolder, TbxOutHasToBeAnAbsolutePath) {
   for (const std::string path : {"keys", "~/keys", "$HOME/keys", "../keys", "."}) {
     const EnvironmentVariable folder("TBX_OUT", path);
     EXPECT_TRUE(contains(expect(1, "status clusters/cluster.yaml").err, "and has to be the full path of a folder"));
@@ -147,7 +147,7 @@ TEST_F(NamedFolder, HasToBeAWholePath) {
   EXPECT_FALSE(exists("keys"));
 }
 
-TEST_F(NamedFolder, TellsWhereTheFilesStillLie) {
+TEST_F(NamedFolder, TbxOutWarnsAboutFilesLeftInTheOldFolder) {
   expect(4, "status clusters/cluster.yaml");
   const EnvironmentVariable folder("TBX_OUT", keys_);
   const EnvironmentVariable none("TBX_SECRETS_HOME_LAB", "");
@@ -156,7 +156,7 @@ TEST_F(NamedFolder, TellsWhereTheFilesStillLie) {
                "the files of cluster home-lab are in clusters/_out/home-lab: move clusters/_out/home-lab into "));
 }
 
-TEST_F(NamedFolder, GivesNoClusterTheFilesOfAnotherOneOfItsName) {
+TEST_F(NamedFolder, TbxOutRefusesTheFolderOfAnotherClusterWithTheSameName) {
   const EnvironmentVariable folder("TBX_OUT", keys_);
   expect(4, "status clusters/cluster.yaml");
   write("keys/home-lab.made-for", "clusters/cluster.yaml");

@@ -1,4 +1,4 @@
-// Where a cluster's files lie, how messages call that place, and that Git leaves it alone.
+// Where a cluster's files lie, how messages name that folder, and that Git ignores it.
 #include "cli/session/cluster_folder.h"
 
 #include <fmt/format.h>
@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 class ClusterFolder : public CommandTest {};
 
-TEST_F(ClusterFolder, IsNamedAsSeenFromWhereTbxRuns) {
+TEST_F(ClusterFolder, TheClusterFolderIsNamedFromTheWorkingFolder) {
   const std::string here = text_from_path(fs::current_path());
   for (const auto& [spec, world, folder] :
        std::vector<std::array<std::string, 3>>{{"cluster.yaml", "", "_out/lab"},
@@ -34,7 +34,7 @@ TEST_F(ClusterFolder, IsNamedAsSeenFromWhereTbxRuns) {
   }
 }
 
-TEST_F(ClusterFolder, StandsInMessagesAndInTheCommandsThatTheyShow) {
+TEST_F(ClusterFolder, MessagesShowTheRealPathOfTheClusterFolder) {
   fs::create_directories("clusters/home");
   write("clusters/home/cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   for (const std::string world : {"w.json", "clusters/w.json", "my worlds/w.json"}) {
@@ -56,7 +56,7 @@ TEST_F(ClusterFolder, StandsInMessagesAndInTheCommandsThatTheyShow) {
   }
 }
 
-TEST(FolderAsSeen, TakesThePlaceOfItsShortName) {
+TEST(FolderAsSeen, TheRealFolderReplacesItsShortNameInTexts) {
   const auto seen = [](const std::string& text, const std::string& folder) {
     return with_slashes(with_folder_as_seen(text, "lab", folder));
   };
@@ -73,13 +73,13 @@ TEST(FolderAsSeen, TakesThePlaceOfItsShortName) {
   EXPECT_EQ(seen("gen -o _out/lab/secrets.yaml.", "my lab/_out/lab"), "gen -o 'my lab/_out/lab/secrets.yaml'.");
 }
 
-TEST_F(ClusterFolder, IsLeftAloneByGit) {
+TEST_F(ClusterFolder, GitIgnoresTheClusterFolder) {
   for (const auto& [folder, ignoring] : std::map<std::string, std::string>{
            {"_out/lab", "_out/.gitignore"},
            {"clusters/home/_out/lab", "clusters/home/_out/.gitignore"},
            {"w.json.out/lab", "w.json.out/.gitignore"},
            {"worlds/w.json.out/lab", "worlds/w.json.out/.gitignore"},
-           {"keys/lab", "keys/lab/.gitignore"}}) {  // above it lies what others put there
+           {"keys/lab", "keys/lab/.gitignore"}}) {  // the parent folder may hold other people's files
     fs::create_directories(folder);
     prepare_cluster_folder(folder, "cluster.yaml");
     EXPECT_EQ(read(ignoring), "*\n") << folder;
@@ -91,7 +91,7 @@ TEST_F(ClusterFolder, IsLeftAloneByGit) {
   EXPECT_FALSE(exists("keys/.gitignore"));
 }
 
-TEST_F(ClusterFolder, OfAnEarlierTbxIsLeftAloneByGitAfterTheNextCommand) {
+TEST_F(ClusterFolder, TheNextCommandMakesGitIgnoreAnOlderClusterFolder) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", "/nowhere/powershell");
   write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   expect(4, "status cluster.yaml");

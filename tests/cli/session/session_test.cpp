@@ -1,4 +1,4 @@
-// A session that lives for long, as that of `tbx watch`: its file changes, and others come after it.
+// A long session, as in `tbx watch`: its file changes, and other sessions follow it in the same process.
 #include "cli/session/session.h"
 
 #include <gtest/gtest.h>
@@ -31,20 +31,28 @@ struct LongSession : CommandTest {
   Streams streams{.in = in, .out = out, .err = err};
 };
 
-TEST_F(LongSession, TakesEachNewVersionOfItsFileThatIsWhole) {
+TEST_F(LongSession, ASessionReloadsEachValidVersionOfItsFile) {
   struct Row {
-    std::string what, name, keys;
-    bool is_taken, has_same_outside;
+    std::string what;
+    std::string name = "lab";
+    std::string keys;
+    bool is_taken = true;
+    bool has_same_outside = true;
     std::size_t nodes;
   };
   write_spec("lab", "workers: {count: 1}");
   std::optional<Session> session = open();
   ASSERT_TRUE(session);
-  for (const Row& row : {Row{"edited", "lab", "workers: {count: 2}", true, true, 3},
-                         Row{"broken", "lab", "workers: {count: many}", false, true, 3},
-                         Row{"mended", "lab", "workers: {count: 3}", true, true, 4},
-                         Row{"another Talos", "lab", "talos: {version: v1.12.6}", true, false, 1},
-                         Row{"another cluster", "other", "talos: {version: v1.12.6}", true, false, 1}}) {
+  for (const Row& row :
+       {Row{.what = "edited", .keys = "workers: {count: 2}", .nodes = 3},
+        Row{.what = "broken", .keys = "workers: {count: many}", .is_taken = false, .nodes = 3},
+        Row{.what = "mended", .keys = "workers: {count: 3}", .nodes = 4},
+        Row{.what = "another Talos", .keys = "talos: {version: v1.12.6}", .has_same_outside = false, .nodes = 1},
+        Row{.what = "another cluster",
+        .name = "other",
+        .keys = "talos: {version: v1.12.6}",
+        .has_same_outside = false,
+        .nodes = 1}}) {
     const Outside* before = session->outside.get();
     write_spec(row.name, row.keys);
     const NewVersion version = read_again(*session, streams);
@@ -57,7 +65,7 @@ TEST_F(LongSession, TakesEachNewVersionOfItsFileThatIsWhole) {
   }
 }
 
-TEST_F(LongSession, LeavesNothingToTheNextOne) {
+TEST_F(LongSession, ASessionLeavesNoSecretOrLogToTheNextOne) {
   const EnvironmentVariable token("TOKEN", "a-secret-of-the-first");
   const auto is_hidden = [] { return kept_secrets().texts.contains("a-secret-of-the-first"); };
   write_spec("first", "addons: [{name: app, chart: ./app, namespace: app, values: {plainName: !env TOKEN}}]");

@@ -30,7 +30,7 @@ class TwoWorlds : public CommandTest {
         talos);
   }
 
-  /// What talosctl made, and as many snapshots as tbx keeps.
+  /// Writes real credentials, which talosctl made, and as many snapshots as tbx keeps.
   static void put_real_files_into(const fs::path& folder) {
     fs::create_directories(folder / "snapshots");
     const fs::path recorded = fs::path(source_root()) / "tests/recorded/talosctl-1.12.6/config";
@@ -47,7 +47,7 @@ class TwoWorlds : public CommandTest {
     bool operator==(const File&) const = default;
   };
 
-  /// All but what belongs to the world w.json, and the copy of the spec that commands may edit.
+  /// Returns all files except those of the world w.json, and the copy of the spec that commands may edit.
   static std::map<std::string, File> real_files() {
     std::map<std::string, File> files;
     for (const auto& entry : fs::recursive_directory_iterator(".")) {
@@ -64,7 +64,7 @@ struct Call {
   std::string line;
 };
 
-/// Each command at its whole work, with an upgrade in between, which takes snapshots.
+/// One full run of each command. The second apply is an upgrade, which takes snapshots of etcd.
 const std::vector<Call> every_command{{1, "init"},
                                       {0, "doctor cluster.yaml"},
                                       {0, "validate cluster.yaml"},
@@ -98,7 +98,7 @@ bool has_world_option(const std::string& line) {
   return command != nullptr && std::ranges::count(command->options, "--sim", &OptionInfo::name) > 0;
 }
 
-TEST(EveryCommand, IsTriedBesideRealFiles) {
+TEST(EveryCommand, EveryCommandIsTestedBesideRealFiles) {
   std::set<std::string> tried;
   for (const Call& call : every_command) tried.insert(call.line.substr(0, call.line.find(' ')));
   for (const CommandInfo& command : all_commands()) EXPECT_TRUE(tried.contains(std::string(command.name)));
@@ -122,7 +122,7 @@ TEST_F(TwoWorlds, NoCommandOfARehearsalChangesOneByteOfTheRealCluster) {
   }
 }
 
-TEST_F(TwoWorlds, NoRealCommandThatCannotReachItsHostChangesThemEither) {
+TEST_F(TwoWorlds, RealCommandsChangeNoFileIfTheHostIsUnreachable) {
   put_real_files_into("_out/lab");
   write("_out/.gitignore", "*\n");
   const EnvironmentVariable no_tools("PATH", "/nowhere");
@@ -136,7 +136,7 @@ TEST_F(TwoWorlds, NoRealCommandThatCannotReachItsHostChangesThemEither) {
   }
 }
 
-TEST_F(TwoWorlds, ARealCommandMovesAsideWhatAnEarlierTbxMixed) {
+TEST_F(TwoWorlds, ARealCommandMovesSimulatedFilesOutOfTheRealFolder) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", "/nowhere/powershell");
   expect(0, "apply older.yaml --yes --sim w.json");
   expect(0, "apply cluster.yaml --yes --sim w.json");
@@ -190,7 +190,7 @@ TEST_F(TwoWorlds, TwoFoldersWithAClusterOfOneNameKeepTheirFilesApartInOneWorld) 
   expect(0, "plan three/cluster.yaml --sim w.json --detailed-exitcode");
 }
 
-TEST_F(TwoWorlds, TheVariableNamesAWorldAndEachCommandSaysSo) {
+TEST_F(TwoWorlds, TbxSimNamesAWorldAndEachCommandSaysSo) {
   const EnvironmentVariable world("TBX_SIM", "w.json");
   const std::string line = "Rehearsing in w.json (TBX_SIM): no real cluster is touched.\n";
   EXPECT_EQ(expect(0, "apply cluster.yaml --yes").err.find(line), 0U);

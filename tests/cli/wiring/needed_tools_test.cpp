@@ -17,13 +17,13 @@ ClusterSpec cluster(const std::string& talos, const std::string& kubernetes = ""
   return spec;
 }
 
-/// "1.13 or 1.14: v1.13.12"
+/// Returns the fitting range and the best release, such as "1.13 or 1.14: v1.13.12".
 std::string talosctl_for(const std::string& talos, const std::vector<std::string>& running = {}) {
   const NeededTool tool = needed_tools(cluster(talos), running).at(0);
   return range_text(tool.fitting) + ": " + format_version(tool.best);
 }
 
-TEST(NeededTools, TalosctlIsThatOfTheClusterOrTheNext) {
+TEST(NeededTools, TalosctlHasTheClustersMinorReleaseOrTheNext) {
   EXPECT_EQ(talosctl_for("v1.13.9"), "1.13 or 1.14: v1.13.9");
   EXPECT_EQ(talosctl_for("v1.13.9", {"v1.13.9", "v1.13.9"}), "1.13 or 1.14: v1.13.9");
 }
@@ -43,7 +43,7 @@ TEST(NeededTools, KubectlIsWithinOneMinorReleaseOfKubernetes) {
   EXPECT_EQ(format_version(open.best), default_kubernetes_version("v1.13.12")) << "what a new cluster gets";
 }
 
-TEST(NeededTools, HelmIsTheOneThatTheLabRuns) {
+TEST(NeededTools, TheBestHelmIsTheReleaseThatTheLabRuns) {
   const NeededTool helm = needed_tools(cluster("v1.13.12")).at(2);
   EXPECT_EQ(range_text(helm.fitting), "3.18 or newer");
   std::ifstream stream(test::source_root() + "/tests/lab/tools/helm/go.mod");

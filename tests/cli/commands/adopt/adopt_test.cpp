@@ -15,14 +15,14 @@ class Adopt : public CommandTest {
   static void edit(const std::string& from, const std::string& to) {
     write("talos-hypv/cluster.yaml", replaced(read("talos-hypv/cluster.yaml"), from, to));
   }
-  /// And nothing is left to do.
+  /// Applies the file, and expects that nothing is left to do.
   static void apply() {
     expect(0, "apply talos-hypv/cluster.yaml --sim w.json --yes");
     expect(0, "plan talos-hypv/cluster.yaml --sim w.json --detailed-exitcode");
   }
 };
 
-TEST_F(Adopt, TakesAClusterOverThatThenLivesLikeAnyOther) {
+TEST_F(Adopt, AnAdoptedClusterCanBeScaledUpgradedAndDestroyed) {
   expect(0, "world w.json script-made talos-hypv workers=2 --cilium");
   const CommandResult adopted = expect(0, "adopt --sim w.json --yes");
   EXPECT_TRUE(contains(adopted.out, "What tbx changes when it takes the cluster over:"));
@@ -47,7 +47,7 @@ TEST_F(Adopt, TakesAClusterOverThatThenLivesLikeAnyOther) {
   EXPECT_EQ(machines().size(), 0U);
 }
 
-TEST_F(Adopt, LeavesAClusterThatStartsWithoutATimeServer) {
+TEST_F(Adopt, AnAdoptedClusterStartsWithoutATimeServer) {
   expect(0, "world w.json script-made talos-hypv workers=1");
   expect(0, "adopt --sim w.json --yes");
   expect(0, "world w.json time-servers off");
@@ -55,7 +55,7 @@ TEST_F(Adopt, LeavesAClusterThatStartsWithoutATimeServer) {
   expect(0, "start talos-hypv/cluster.yaml --sim w.json");
 }
 
-TEST_F(Adopt, OnlyLooksWhereNobodyAgrees) {
+TEST_F(Adopt, AdoptChangesNothingWithoutConfirmation) {
   expect(0, "world w.json script-made talos-hypv workers=2 --cilium");
   const std::string before = read("w.json");
   const CommandResult shown = expect(0, "adopt --sim w.json");
@@ -85,7 +85,7 @@ TEST_F(Adopt, ShowsWhatScriptsLeftBehindAndDeletesNoneOfIt) {
   EXPECT_FALSE(contains(adopted, "left behind"));
 }
 
-TEST_F(Adopt, LeavesNodesWithoutAVmToWhoeverDeletesThem) {
+TEST_F(Adopt, AdoptDoesNotDeleteANodeWhoseVmIsGone) {
   expect(0, "world w.json script-made talos-hypv workers=2");
   expect(0, "world w.json delete-machine talos-hypv-worker-02");
   expect(0, "adopt --sim w.json --yes");
@@ -95,7 +95,7 @@ TEST_F(Adopt, LeavesNodesWithoutAVmToWhoeverDeletesThem) {
   EXPECT_TRUE(contains(expect(0, "adopt --sim w.json").out, "Kubernetes still lists the Node talos-"));
 }
 
-TEST_F(Adopt, GivesAClusterBack) {
+TEST_F(Adopt, UndoingAnAdoptionRestoresTheVms) {
   expect(0, "world w.json script-made talos-hypv workers=1");
   const json before = machines();
   expect(0, "adopt --sim w.json --yes");
@@ -106,7 +106,7 @@ TEST_F(Adopt, GivesAClusterBack) {
   EXPECT_TRUE(contains(expect(0, "adopt --sim w.json --yes").out, "tbx manages talos-hypv now."));
 }
 
-TEST_F(Adopt, ReplacesNoFileOfTheUsers) {
+TEST_F(Adopt, AdoptDoesNotOverwriteAnExistingClusterFile) {
   expect(0, "world w.json script-made talos-hypv");
   std::filesystem::create_directory("talos-hypv");
   write("talos-hypv/cluster.yaml", "mine");
@@ -114,7 +114,7 @@ TEST_F(Adopt, ReplacesNoFileOfTheUsers) {
   EXPECT_EQ(read("talos-hypv/cluster.yaml"), "mine");
 }
 
-TEST_F(Adopt, NoOtherCommandTouchesAClusterOfTheSameName) {
+TEST_F(Adopt, ApplyStopAndDestroyLeaveAForeignClusterOfTheSameNameAlone) {
   write("cluster.yaml",
         "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: talos-hypv}\n"
         "spec: {controlPlane: {count: 1}, workers: {count: 3}}\n");

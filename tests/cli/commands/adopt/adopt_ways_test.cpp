@@ -1,5 +1,5 @@
-// The ways in which clusters live that scripts made. tbx takes each over as it is, then adds, upgrades and removes
-// nodes, and touches nothing that belongs to somebody else.
+// Scripts make clusters in many shapes. tbx takes each over as it is, then adds, upgrades and removes nodes, and
+// touches nothing that belongs to somebody else.
 #include <algorithm>
 #include <filesystem>
 
@@ -14,8 +14,8 @@ using nlohmann::json;
 
 struct Way {
   const char* what;
-  const char* made;     ///< for tbx world script-made; ~ is a space in the name of a VM
-  const char* in_file;  ///< of the cluster file that tbx writes
+  const char* made;     ///< arguments of tbx world script-made; ~ stands for a space in a VM's name
+  const char* in_file;  ///< a part of the cluster file that tbx writes
   const char* new_worker;
 };
 
@@ -42,14 +42,14 @@ class AdoptWays : public CommandTest {
     std::ranges::replace(world, '~', ' ');
     write("w.json", world);
   }
-  /// And nothing is left to do.
+  /// Applies the file, and expects that nothing is left to do.
   static void apply() {
     expect(0, "apply lab/cluster.yaml --sim w.json --yes");
     expect(0, "plan lab/cluster.yaml --sim w.json --detailed-exitcode");
   }
-  /// VMs and disks of the host.
+  /// Returns the VMs and disks of the host.
   static json things() { return json::parse(expect(0, "world w.json show --format json").out); }
-  /// The part of the world's text that tells of releases, and of the hosts file.
+  /// Returns the part of `tbx world show` that lists the releases and the hosts file.
   static std::string installed() {
     const std::string world = expect(0, "world w.json show").out;
     return world.substr(std::min(world.size(), world.find("releases of lab")));
@@ -69,7 +69,8 @@ void AdoptWays::live_with(const Way& way) {
   expect(0, "adopt --sim w.json --yes");
   expect(0, "world w.json script-made other workers=k8s-worker-z");  // its disks lie beside those of lab
   apply();
-  if (!contains(way.made, "control-planes=talos")) {  // several would lose etcd's quorum, as they did before tbx
+  // Several control planes would lose etcd's quorum when their addresses change, even without tbx.
+  if (!contains(way.made, "control-planes=talos")) {
     expect(0, "world w.json readdress");
     apply();
   }
@@ -93,7 +94,7 @@ void AdoptWays::live_with(const Way& way) {
   EXPECT_FALSE(contains(left.dump(), "lab-"));
 }
 
-TEST_F(AdoptWays, GoOnUnderTbx) {
+TEST_F(AdoptWays, EachKindOfScriptMadeClusterCanBeAdoptedAndManaged) {
   for (const Way& way : ways) {
     SCOPED_TRACE(way.what);
     live_with(way);
@@ -103,7 +104,7 @@ TEST_F(AdoptWays, GoOnUnderTbx) {
   }
 }
 
-TEST_F(AdoptWays, ShowEachNodeWithTheNameOfItsVm) {
+TEST_F(AdoptWays, StatusShowsTheVmNameOfAnAdoptedNode) {
   make("workers=K8S~Worker,lab-worker-02");
   expect(0, "adopt --sim w.json --yes");
   const std::string status = expect(0, "status lab/cluster.yaml --details --sim w.json").out;
@@ -111,7 +112,7 @@ TEST_F(AdoptWays, ShowEachNodeWithTheNameOfItsVm) {
   EXPECT_TRUE(contains(status, "lab-worker-02                  running"));
 }
 
-TEST_F(AdoptWays, GiveWayToThoseOfTbxNodeByNode) {
+TEST_F(AdoptWays, AdoptedNodesCanBeReplacedOneByOne) {
   make("workers=k8s-a,k8s-b");
   EXPECT_TRUE(contains(expect(0, "adopt --sim w.json --yes").err, "tbx plan lab/cluster.yaml --replace NODE"));
   edit("protect: true", "protect: false");
@@ -122,13 +123,13 @@ TEST_F(AdoptWays, GiveWayToThoseOfTbxNodeByNode) {
   EXPECT_TRUE(contains(things().dump(), "k8s-b"));
 }
 
-TEST_F(AdoptWays, NeedANameForEachVm) {
+TEST_F(AdoptWays, ScriptMadeRejectsMissingOrDuplicateVmNames) {
   for (const char* names : {"workers=a,a", "workers=a,,b", "workers=", "control-planes=0"}) {
     expect(1, std::string("world w.json script-made lab ") + names);
   }
 }
 
-TEST_F(AdoptWays, NeverBringASecondPodNetwork) {
+TEST_F(AdoptWays, AnAdoptedClusterNeverGetsASecondPodNetwork) {
   make("workers=1");
   expect(0, "adopt --sim w.json --yes");
   apply();

@@ -10,7 +10,7 @@ namespace {
 
 constexpr const char* hosts_file = "C:\\Windows\\System32\\drivers\\etc\\hosts";
 
-/// Its names and folders need quoting, also the typographic quote that PowerShell takes for a plain one.
+/// The names and folders here need quoting. One has a typographic quote, which PowerShell treats as a plain quote.
 std::string left_by_anns_scripts() {
   HostState host;
   host.switch_subnet = "172.28.16.0/20";
@@ -37,7 +37,7 @@ std::string left_by_anns_scripts() {
   return left_behind_text(left_behind_by_scripts(cluster, traces, host), {});
 }
 
-TEST(LeftBehindText, TellsEachThingWithItsCommand) {
+TEST(LeftBehindText, ListsEachLeftoverWithTheCommandThatRemovesIt) {
   EXPECT_EQ(left_by_anns_scripts(), R"(
 Left over from the scripts that made this cluster. tbx deletes none of this. To
 remove what you don't need, run the commands in PowerShell, as administrator:
@@ -61,7 +61,7 @@ remove what you don't need, run the commands in PowerShell, as administrator:
 
 class LeftBehindCommands : public TracedScripts {};
 
-TEST_F(LeftBehindCommands, DoInPowerShellWhatTheySay) {
+TEST_F(LeftBehindCommands, CleanupCommandsRemoveOnlyTheLeftoversInPowerShell) {
   const std::string other_lines = "127.0.0.1 localhost\r\n172.17.31.240 shop.local # of the shop\r\n";
   put("C/Windows/System32/drivers/etc/hosts",
       other_lines + "172.17.31.240  grafana.talos.local  # talos-sandbox-ingress\r\n");

@@ -1,5 +1,4 @@
-// Nothing of a cluster that tbx did not take over is ever written to, whatever is called the same, and whichever
-// command somebody runs.
+// No command ever changes a cluster that tbx did not take over, even if tbx's own cluster uses the same names.
 #include <fmt/format.h>
 
 #include "providers/sim/systems/script_made.h"
@@ -60,7 +59,7 @@ std::string any_command() {
 
 class Strangers : public CommandTest {};
 
-TEST_F(Strangers, AreNeverWrittenTo) {
+TEST_F(Strangers, NoCommandChangesAClusterThatWasNotAdopted) {
   const auto property = [] {
     for (const auto& entry : fs::directory_iterator(".")) fs::remove_all(entry);
     const auto run = [](const std::string& line) { return run_tbx(words_of(line)); };
@@ -72,12 +71,12 @@ TEST_F(Strangers, AreNeverWrittenTo) {
     run("world w.json wait 5m");
     write("cluster.yaml", any_file());
     const Theirs before = theirs_in("w.json");
-    std::string story = read("cluster.yaml");
+    std::string scenario = read("cluster.yaml");
     for (int left = pick(1, 5); left > 0; --left) {
       const std::string command = any_command() + " --sim w.json";
       const CommandResult result = run(command);
-      story += fmt::format("{} -> {}\n", command, result.code);
-      if (theirs_in("w.json") != before) RC_FAIL(story);
+      scenario += fmt::format("{} -> {}\n", command, result.code);
+      if (theirs_in("w.json") != before) RC_FAIL(scenario);
     }
   };
   constexpr int cases = 60;

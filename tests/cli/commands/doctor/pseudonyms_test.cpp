@@ -1,4 +1,4 @@
-// What strangers get to read: the trouble, and nobody's name.
+// A bug report shows the trouble, but nobody's name.
 #include "cli/commands/doctor/pseudonyms.h"
 
 #include <gtest/gtest.h>
@@ -11,7 +11,7 @@ struct Told {
   std::string after;
 };
 
-TEST(Pseudonyms, StandForNamesThatTheyWereTold) {
+TEST(Pseudonyms, KnownNamesGetPseudonyms) {
   Pseudonyms names;
   names.add("cluster", "Contoso-Lab");
   names.add("user", "ann");
@@ -26,7 +26,7 @@ TEST(Pseudonyms, StandForNamesThatTheyWereTold) {
   for (const Told& each : table) EXPECT_EQ(names(each.before), each.after);
 }
 
-TEST(Pseudonyms, StandForWhatLooksLikeANameAndAreTheSameEverywhere) {
+TEST(Pseudonyms, NamesRecognizedByTheirFormGetStablePseudonyms) {
   const std::vector<Told> table{
       {"C:\\Users\\bob\\lab", "C:\\Users\\user-1\\lab"},
       {"{\"p\":\"C:\\\\Users\\\\bob\\\\lab\"}", "{\"p\":\"C:\\\\Users\\\\user-1\\\\lab\"}"},
@@ -45,7 +45,7 @@ TEST(Pseudonyms, StandForWhatLooksLikeANameAndAreTheSameEverywhere) {
   for (const Told& each : table) EXPECT_EQ(names(each.before), each.after);
 }
 
-TEST(Pseudonyms, TakeSecretsOutAndLeaveTheRestOfTheText) {
+TEST(Pseudonyms, SecretsAreRemovedAndTheRestOfTheTextStays) {
   Pseudonyms names;
   const std::string key = "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEE\nAwEHoUQD\n-----END EC PRIVATE KEY-----";
   EXPECT_EQ(names("a\n" + key + "\nb"), "a\n(secret)\nb");

@@ -41,7 +41,7 @@ class TravellingPlans : public CommandTest {
   static void edit(const std::string& from, const std::string& to) {
     for (const std::string file : {"pc/cluster.yaml", "ci/cluster.yaml"}) write(file, replaced(read(file), from, to));
   }
-  /// In the pipeline, and brought to the computer with the cluster.
+  /// Saves a plan in the pipeline, and copies it to the computer that has the cluster.
   static void save() {
     expect(0, "plan ci/cluster.yaml --from ci/snapshot.json -o ci/plan.json");
     write("pc/plan.json", read("ci/plan.json"));
@@ -52,7 +52,7 @@ class TravellingPlans : public CommandTest {
   }
 };
 
-TEST_F(TravellingPlans, ChangeNothingWhereNobodyChangedAnything) {
+TEST_F(TravellingPlans, APlanWithoutSecretsShowsOnlyRealChanges) {
   const CommandResult plan = expect(0, "plan ci/cluster.yaml --from ci/snapshot.json --detailed-exitcode");
   EXPECT_TRUE(contains(plan.err, "ci/snapshot.json was taken just now ("));
   EXPECT_TRUE(contains(
@@ -65,7 +65,7 @@ TEST_F(TravellingPlans, ChangeNothingWhereNobodyChangedAnything) {
   EXPECT_EQ(added.out.find("brand-new"), std::string::npos);
 }
 
-TEST_F(TravellingPlans, StartFromASnapshotThatEverybodyMaySee) {
+TEST_F(TravellingPlans, ASnapshotContainsNothingPrivate) {
   const std::string text = read("ci/snapshot.json");
   const auto snapshot = nlohmann::json::parse(text);
   EXPECT_EQ(schema_violations(snapshot, "observed"), std::vector<std::string>{});
@@ -78,7 +78,7 @@ TEST_F(TravellingPlans, StartFromASnapshotThatEverybodyMaySee) {
   }
 }
 
-TEST_F(TravellingPlans, AreAppliedWhateverChangedThatTheyDoNotRestOn) {
+TEST_F(TravellingPlans, ASavedPlanAppliesUnlessAFactThatItNeedsHasChanged) {
   edit("{count: 1}", "{count: 2}");
   save();
   const std::string world = read("w.json");
@@ -102,7 +102,7 @@ TEST_F(TravellingPlans, AreAppliedWhateverChangedThatTheyDoNotRestOn) {
   }
 }
 
-TEST_F(TravellingPlans, NeverDoMoreThanWasReviewed) {
+TEST_F(TravellingPlans, ASavedPlanNeverDoesMoreThanWasReviewed) {
   edit("{count: 1}", "{count: 2}");
   save();
   const EnvironmentVariable rotated("TBX_TEST_GRAFANA", "catfish-0815");
@@ -111,7 +111,7 @@ TEST_F(TravellingPlans, NeverDoMoreThanWasReviewed) {
   EXPECT_TRUE(contains(said, "  upgrade-release/monitoring\n    is not in the saved plan: "));
 }
 
-TEST_F(TravellingPlans, AreShownAgainWithoutALook) {
+TEST_F(TravellingPlans, ASavedPlanIsShownWithoutObservingTheCluster) {
   edit("{count: 1}", "{count: 2}");
   save();
   const std::string from_snapshot = " ci/cluster.yaml --from ci/snapshot.json";
@@ -124,7 +124,7 @@ TEST_F(TravellingPlans, AreShownAgainWithoutALook) {
   EXPECT_TRUE(contains(expect(1, "plan pc/plan.json --from ci/snapshot.json").err, "with a cluster file"));
 }
 
-TEST(FactsAge, IsToldInTheLargestUnitThatFits) {
+TEST(FactsAge, ASnapshotsAgeUsesTheLargestUnitThatFitsTwice) {
   const std::string now = "2026-12-24T12:00:00Z";
   for (const auto& [taken_at, age] : std::vector<std::pair<std::string, std::string>>{
            {"2026-12-24T12:00:30Z", "just now (2026-12-24 12:00 UTC)"},
@@ -136,7 +136,7 @@ TEST(FactsAge, IsToldInTheLargestUnitThatFits) {
   }
 }
 
-TEST_F(TravellingPlans, AreCommentsThatAScriptFindsAgain) {
+TEST_F(TravellingPlans, AMarkdownPlanBeginsWithAMarkerForScripts) {
   const std::string options = "plan ci/cluster.yaml --from ci/snapshot.json --format markdown";
   const std::string nothing = expect(0, options).out;
   edit("{count: 1}", "{count: 2}");
@@ -146,7 +146,7 @@ TEST_F(TravellingPlans, AreCommentsThatAScriptFindsAgain) {
   }
 }
 
-TEST_F(TravellingPlans, DisturbAtMostWhatTheyMay) {
+TEST_F(TravellingPlans, AtMostRefusesAPlanWithAHigherImpact) {
   edit("{count: 1}", "{count: 1, cpus: 4}");
   save();
   const std::string world = read("w.json");
