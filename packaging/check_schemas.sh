@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Checks the manifests and the list of libraries in build/packages against the public schemas of winget, scoop and SPDX.
 # usage: packaging/check_schemas.sh [fetch]     fetch: gets the schemas that are missing from GitHub
-# They lie in the folder TBX_PACKAGE_SCHEMAS, named as in packaging/schemas.tsv. Without them nothing is checked, and that is
-# no failure.
+# The schemas lie in the folder TBX_PACKAGE_SCHEMAS, under the names in packaging/schemas.tsv. If one is missing, the
+# script checks nothing and succeeds.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 schemas=${TBX_PACKAGE_SCHEMAS:-build/dependencies/schemas}

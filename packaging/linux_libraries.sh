@@ -6,7 +6,8 @@ cd "$(dirname "$0")/.."
 folder=$1
 mkdir -p "$folder/licences"
 
-# "  FILE" after a line that names the object; an object of the tests says nothing of the program.
+# Lists the headers that the program's objects read. ninja prints them indented below each object. Objects of tests are
+# skipped.
 headers() {
   ninja -C build/release -t deps |
     awk '/^[^ ]/ {ours = !/tbx_(tests|benchmarks|process_benchmarks)\.dir/} ours && /^    \// {print $1}' | sort -u
@@ -32,7 +33,7 @@ row() {
 }
 
 {
-  # Its headers are unpacked, not installed (scripts/install_packages.sh).
+  # valijson is unpacked, not installed (scripts/install_packages.sh), so dpkg does not know its headers.
   valijson=build/dependencies/valijson/usr/share/doc/libvalijson-dev
   if [[ -e $valijson ]]; then
     row libvalijson-dev "$(zcat $valijson/changelog.Debian.gz | sed -n '1s/.*(\(.*\)).*/\1/p')" $valijson/copyright

@@ -3,8 +3,8 @@
 
 usage: packaging/parts.py PACKAGES LIBRARIES VERSION HOMEPAGE TIME
 
-PACKAGES is the folder with the archives, to which it adds. LIBRARIES has windows.tsv and linux.tsv, with the name,
-version and licence of what is linked in. TIME is that of the release, such as 2026-01-31T12:00:00Z.
+PACKAGES is the folder with the archives; the document goes there, too. LIBRARIES has windows.tsv and linux.tsv, with
+the name, version and licence of each linked library. TIME is the release time, such as 2026-01-31T12:00:00Z.
 """
 
 import hashlib

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Whether a machine comes up from a virtual disk that tbx has made. Talos' own disk image lies where no test can reach it; this one is
-# laid out alike: GPT, a system partition with systemd-boot and Debian's kernel, and 1.2 GiB of which little is used.
+# Checks that a machine boots from a virtual disk that tbx has made. Tests can't download Talos' own disk image, so this
+# script builds a similar one: GPT, a system partition with systemd-boot and Debian's kernel, and 1.2 GiB that are
+# mostly empty.
 # usage: scripts/boot_disk_image.sh FOLDER_OF_TBX_TESTS
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -33,7 +34,7 @@ TBX_PACKED_DISK=$work/disk.raw.zst TBX_VIRTUAL_DISK=$work/disk.vhdx /usr/bin/tim
 qemu-img check -q "$work/disk.vhdx"
 qemu-img compare -q -f vhdx -F raw "$work/disk.vhdx" "$disk"
 
-# As disk-create.ps1 does it for a node: another size and identity.
+# Patch the disk's size in place, as disk-create.ps1 does for a node.
 printf '%016x' $((20 << 30)) | fold -w 2 | tac | tr -d '\n' | xxd -r -p |
   dd of="$work/disk.vhdx" bs=1 seek=$((0x210008)) conv=notrunc status=none
 [[ $(qemu-img info --output=json "$work/disk.vhdx") == *"\"virtual-size\": $((20 << 30))"* ]]

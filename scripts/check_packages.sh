@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Whether the .deb, the .tar.gz, and what `make install` installs from a fresh clone do the main job on a machine without build
-# packages: a Debian of its essential packages alone, in a folder, without a network. And whether packages come out the same
-# when they are made again. Needs what `make package` made.
+# Checks that the .deb, the .tar.gz, and `make install` from a fresh clone do the main job on a machine without build
+# packages. That machine is a minimal Debian in a chroot, without a network. Also checks that making the packages again
+# gives the same bytes. Run `make package` first.
 # usage: scripts/check_packages.sh
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,7 +11,7 @@ debian=${XDG_CACHE_HOME:-$HOME/.cache}/tbx-packages/$ID-${VERSION_CODENAME:-}.ta
 
 skip() { echo "the packages are not tried on a machine without build packages: $*"; exit 0; }
 fail() { echo "$0: $*" >&2; exit 1; }
-# quietly COMMAND…: shows what it printed only when it fails.
+# quietly COMMAND…: shows the command's output only if the command fails.
 quietly() { "$@" >"$work/log" 2>&1 || { cat "$work/log" >&2; return 1; }; }
 
 [[ -e build/packages/SHA256SUMS ]] || fail "there are no packages yet: make package"
@@ -33,7 +33,7 @@ root=$work/root
 mkdir "$root"
 tar --extract --file="$debian" --directory="$root"
 
-# there COMMANDS: runs them in that Debian.
+# there COMMANDS: runs the commands in the minimal Debian.
 there() {
   # shellcheck disable=SC2016  # the inner shell expands it
   unshare --net --mount sh -c 'mount -t proc proc "$0/proc" && exec chroot "$0" /bin/sh -euc "$1"' "$root" "$1" </dev/null

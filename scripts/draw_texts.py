@@ -30,15 +30,15 @@ TOKEN = re.compile(
     re.DOTALL | re.VERBOSE,
 )
 WORD = re.compile(r"(?<!\S)[A-Za-z][a-z']*[.,:;?]?(?!\S)")
-# These say how a value is written, not what it is.
+# These names say how a value is formatted, not what the value is.
 PLUMBING = {"fmt", "std", "format", "join", "value", "size", "front", "back", "string", "first", "second", "at"}
 
-# Not written for people: scripts, markup, and lists of words that tbx recognizes.
+# These files hold no texts for people, only scripts, markup, and lists of words that tbx recognizes.
 FILES_WITHOUT_TEXTS = {"completion_script.cpp", "other_keys.cpp", "generated_config.cpp", "sim_credentials.cpp"}
 MARKUP = re.compile(r"</\w+>|<!doctype|\[Unit\]|apiVersion: tbx/v1|^[\w-]+: \{")
-# Not written by us: the errors of other programs, which the simulated world imitates.
+# These texts are errors of other programs, which the simulated world imitates.
 QUOTED = re.compile(r"^(rpc error|Error|error: resource|tls: |The connection|The operation|Hyper-V was)|\(0x8")
-# The first match counts.
+# Maps a path to the kind of output that shows its texts. The first match counts.
 SHOWN_IN = {
     "cli/arguments/other_words": "hint after an unknown command or option",
     r"cli/arguments/(\w*commands?|command_\w+|help)\.": "help: a command, an option, an example or an exit code",
@@ -140,7 +140,7 @@ def texts_of_source(path: Path) -> Iterator[Text]:
     tokens = tokens_of(path.read_text(encoding="utf-8"))
     end_of_last = 0
     for index, token in enumerate(tokens):
-        if token.text in ("TBX_ASSERT", "static_assert"):  # for those who work on tbx
+        if token.text in ("TBX_ASSERT", "static_assert"):  # only developers read assertions
             end_of_last = index + 2 + sum(len(part) + 1 for part in parts_of(tokens, index + 2, ","))
         if not token.is_string or index < end_of_last or is_looked_for(tokens, index, path):
             continue

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Flips each comparison and each `&&` and `||` of the files that judge, one at a time, and asks the tests.
+"""Flips each comparison and each `&&` and `||` in the safety rules, one at a time, and runs the tests.
 
-A flip that no test notices is a rule that could be wrong without anybody seeing it. It ends with 1 when there is one.
+A flip that no test notices is a rule that could be wrong without anybody seeing it. Such a flip gives exit code 1.
 
 usage: scripts/flip_rules.py BUILD_FOLDER [--jobs N] [FILE ...]     (default: all sources of engine/rules)
 Pre: tbx_tests is built in BUILD_FOLDER. A comparison that can't matter says so on its line
@@ -26,7 +26,7 @@ ROOT = Path(__file__).resolve().parent.parent
 FLIPS = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">", "&&": "||", "||": "&&"}
 # A comparison has blanks around it; `<` of a template, `&&` of a reference and `->` have none.
 OPERATOR = re.compile(r" (==|!=|<=|>=|<|>|&&|\|\|)(?=[ \n])")
-# Quick, and about rules and plans. The properties take a minute, and what they find is chance.
+# Only the quick tests of rules and plans run. The property tests take a minute, and find faults only by chance.
 TESTS = re.compile(r"tests/(engine/(rules|plan|facts|run)/(?!\w*property)|golden_test|support/)")
 DEADLINE_SECONDS = 120
 
@@ -56,7 +56,7 @@ def without_literals(text: str) -> str:
 
 
 def flips_of(file: Path) -> list[Flip]:
-    """Find all operators of a source that have no excuse."""
+    """Find all operators of a source that no `// no flip:` comment exempts."""
     text = file.read_text()
     lines = text.split("\n")
     found = []
@@ -95,7 +95,7 @@ class Bench:
         return subprocess.run(command, cwd=self.build, capture_output=True).returncode == 0
 
     def compile_rules(self, jobs: int) -> None:
-        """Have each source of the rules as an object of its own: the build may have joined some, and inlined calls."""
+        """Compile each source of the rules separately, because the build may have joined some and inlined calls."""
         sources = sorted((ROOT / "engine" / "rules").glob("*.cpp"))
         self.rules = [str(self.folder / f"rules_{source.stem}.o") for source in sources]
         with ThreadPoolExecutor(jobs) as pool:

@@ -1,6 +1,6 @@
-// Opens pages of `tbx … --format html` in Chromium: three widths, both colours. Keeps a picture of each, and fails if a
-// page asks for anything, writes to the console, is wider than its window, or an accessibility checker finds something. One
-// that tbx watch serves may ask its own address, and its pictures lie in TBX_PICTURES.
+// Opens pages of `tbx … --format html` in Chromium, in three widths, light and dark, and saves a screenshot of each.
+// Fails if a page makes a request, writes to the console, is wider than its window, or fails an accessibility check. A
+// page that tbx watch serves may request its own address; its screenshots go to TBX_PICTURES.
 import { createRequire } from "node:module";
 import { basename, dirname, resolve } from "node:path";
 import { readFileSync } from "node:fs";

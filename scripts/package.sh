@@ -5,9 +5,9 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 repository=$1
-release=build/release                         # has the program for Linux
-windows=build/windows                         # with -x64 and -arm64, folders that have a tbx.exe
-windows_libraries=scripts/windows/libraries   # .tsv says what is linked into it, .sh where the licences are
+release=build/release                         # this folder has the program for Linux
+windows=build/windows                         # with -x64 or -arm64 appended, this folder has a tbx.exe
+windows_libraries=scripts/windows/libraries   # the .tsv lists the linked libraries, the .sh finds their licences
 
 fail() { echo "$0: $*" >&2; exit 1; }
 
@@ -30,7 +30,7 @@ trap 'rm -rf "$work"' EXIT
 packages=$work/packages
 mkdir "$packages" "$work/libraries"
 
-# fill TEMPLATE [NAME=VALUE…]: prints it, with the values in place of @NAME@.
+# fill TEMPLATE [NAME=VALUE…]: prints the template, with the values in place of @NAME@.
 fill() {
   local pair script=
   for pair in "VERSION=$version" "REPOSITORY=$repository" "OWNER=${repository%/*}" "${@:2}"; do
@@ -39,7 +39,7 @@ fill() {
   sed "$script" "packaging/$1"
 }
 
-# licences TABLE FOLDER: those of the libraries in the table, from FOLDER/NAME.txt.
+# licences TABLE FOLDER: prints the licences of the libraries in the table, from FOLDER/NAME.txt.
 licences() {
   local name version licence line
   line=$(printf '=%.0s' {1..100})
@@ -50,7 +50,7 @@ licences() {
   done < <(grep -v '^#' "$1")
 }
 
-# Everything gets the age of the commit.
+# set_age FOLDER: gives all files in the folder the time of the commit.
 set_age() { find "$1" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +; }
 
 make_linux_packages() {
@@ -59,7 +59,7 @@ make_linux_packages() {
   name=tbx-$version-linux-${processor/amd64/x64}
   packaging/linux_libraries.sh "$work/linux"
   cp "$work/linux/libraries.tsv" "$work/libraries/linux.tsv"
-  rm -f $release/install_manifest.txt  # is root's after sudo make install
+  rm -f $release/install_manifest.txt  # root owns this file after sudo make install
   cmake --install $release --strip --prefix "$work/$name" >/dev/null
   licences "$work/linux/libraries.tsv" "$work/linux/licences" >"$work/$name/share/doc/tbx-hyperv/THIRD-PARTY-LICENSES.txt"
   set_age "$work/$name"

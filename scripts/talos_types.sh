@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Writes specs/talos/config_types.txt: what a machine config may hold, as the sources of Talos have it.
 # usage: scripts/talos_types.sh FOLDER…     (pkg/machinery of one release each, of the latest patch that can be had)
-# Where they come from: `go mod download -json github.com/siderolabs/talos/pkg/machinery@VERSION`, or a clone of Talos.
+# Get the folders with `go mod download -json github.com/siderolabs/talos/pkg/machinery@VERSION`, or clone Talos.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -14,7 +14,7 @@ for folder; do
   chmod -R u+w "$work/$release"
   mkdir "$work/$release/config/describe"
   cp scripts/talos_types/describe.go "$work/$release/config/describe/main.go"
-  # Older releases don't tell their documents.
+  # Older releases have no function that lists their kinds of documents, so add one.
   cat >"$work/$release/config/internal/registry/every_kind.go" <<'GO'
 package registry
 
@@ -28,7 +28,7 @@ GO
   (cd "$work/$release" && GOWORK=off CGO_ENABLED=0 go run -trimpath config/describe/main.go) | sed "s/^/$release /" >>"$work/lines"
 done
 
-# Lines of several releases become one, with the first and the last where it is not in all.
+# Merge equal lines of several releases. A line that is not in all releases gets its first and last release.
 awk '
   { line = $2 " " $3 " " $4
     if (!(line in first) || $1 < first[line]) first[line] = $1

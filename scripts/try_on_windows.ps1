@@ -41,8 +41,8 @@ param([string]$Tbx, [string]$Switch = 'Default Switch', [string]$Report, [switch
 $ErrorActionPreference = 'Stop'
 $ProgressPreference = 'SilentlyContinue'
 
-# The questions, in the order in which they are asked. docs/windows.md has the same names, and what happens if it is
-# otherwise. `part` is for those of -Leave and -Again.
+# The points to check, in the order in which they run. docs/windows.md lists them by the same names, and says what an
+# unexpected result means. `part` names the runs that check a point: day (default), evening (-Leave), morning (-Again).
 $points = @(
   @{ name = 'A whole cluster'; ask = 'Test-Cluster'; seconds = 1200
     expected = 'tbx apply makes it from nothing, and has nothing left to do afterwards'; part = 'day, evening' }
@@ -79,7 +79,7 @@ $points = @(
 $part = if ($Leave) { 'evening' } elseif ($Again) { 'morning' } else { 'day' }
 $points = @($points | Where-Object { ($_.part -split ', ') -contains $part -or ($part -eq 'day' -and -not $_.part) })
 
-# ---- What the points are made of. $run is what they share with the script. Whatever throws could not be told.
+# ---- Helpers of the points. $run holds the shared state. A point that throws gets the verdict "could not be told".
 
 function Get-Verdict([bool]$is_expected, [string]$seen) {
   return @{ verdict = $(if ($is_expected) { 'as expected' } else { 'different' }); seen = $seen }
@@ -87,7 +87,7 @@ function Get-Verdict([bool]$is_expected, [string]$seen) {
 
 # Everything runs in the script's folder, where words need no quotes. Stopping the point stops the program.
 function Invoke-Program([string]$program, [string]$words) {
-  # Of lines on stderr PowerShell makes errors.
+  # PowerShell turns lines on stderr into errors.
   $ErrorActionPreference = 'Continue'
   $lines = @(& $program ($words -split ' ') 2>&1)
   $code = $LASTEXITCODE
@@ -96,8 +96,8 @@ function Invoke-Program([string]$program, [string]$words) {
   return @{ code = $code; out = $out; told = "exit code $code`n$last" }
 }
 
-# With nothing between it and your console, or with a style on one of its own. It doesn't inherit where modules are:
-# PowerShell 7 names places there from which Windows PowerShell loads none.
+# Runs a program directly on this console, or on a new console if $style is set. The program does not inherit
+# PSModulePath, because Windows PowerShell can't load modules from the folders that PowerShell 7 lists there.
 function Start-OnConsole([string]$program, [string]$words, [string]$style) {
   $modules = $env:PSModulePath
   try {
@@ -110,7 +110,7 @@ function Start-OnConsole([string]$program, [string]$words, [string]$style) {
 
 function Read-Text([string]$file) { return [IO.File]::ReadAllText("$($run.folder)\$file") }
 
-# Ours are those in our folder.
+# Returns the VMs of this script: those that lie in its folder.
 function Get-TriedMachines {
   return @(Hyper-V\Get-VM | Where-Object { $_ -and ([string]$_.Path).StartsWith("$($run.folder)\") })
 }
@@ -121,21 +121,21 @@ function Get-TriedMachine([string]$name) {
   throw "there is no VM $name"
 }
 
-# What tbx wrote into its notes: its second address, the subnet of all, its MAC.
+# Reads the mark that tbx wrote into a VM's notes: the second address, the nodes' subnet and the MAC address.
 function Get-Mark([string]$name) { return [string](Get-TriedMachine $name).Notes | ConvertFrom-Json }
 
 function Get-TalosWords([string]$node, [string]$words) {
   return "--talosconfig _out\tbx-try\talosconfig -n $((Get-Mark $node).node_address) $words"
 }
 
-# A file in a guest. The control plane passes on what the worker is asked, to the worker's second address.
+# Reads a file in a guest. The control plane forwards a request for the worker to the worker's second address.
 function Read-GuestFile([string]$node, [string]$file) {
   $answer = Invoke-Program $run.talosctl (Get-TalosWords $node "read $file")
   if ($answer.code -ne 0) { throw "Talos on $node does not answer: $($answer.told)" }
   return $answer.out
 }
 
-# Who has been given this right, by ID: names are translated.
+# Returns the IDs of the accounts that have this right. Their names would depend on the language of Windows.
 function Get-Permitted([string]$path, [int]$right) {
   $rules = (Get-Acl -LiteralPath $path).GetAccessRules($true, $true, [Security.Principal.SecurityIdentifier])
   $given = @($rules | Where-Object { "$($_.AccessControlType)" -eq 'Allow' -and [int]$_.FileSystemRights -band $right })
@@ -165,7 +165,7 @@ function Test-SecondAddress {
   return Get-Verdict $true 'the control plane reaches the worker there'
 }
 
-# It is the second address of the nodes' subnet. The worker's load balancer for the API looks for it.
+# The virtual address is the second address of the nodes' subnet. The worker's load balancer for the API looks it up.
 function Test-VirtualAddress {
   $mark = Get-Mark 'tbx-try-cp-01'
   $bytes = [string]$mark.node_subnet -split '[./]'
@@ -184,7 +184,7 @@ function Send-ShutdownRequest($machine) {
   return [string](Invoke-CimMethod -InputObject $guest -MethodName InitiateShutdown -Arguments $why).ReturnValue
 }
 
-# Talos' log is followed meanwhile: it is gone afterwards.
+# Follows Talos' log during the shutdown, because the log is gone afterwards.
 function Test-Shutdown {
   $words = Get-TalosWords 'tbx-try-worker-01' 'dmesg --follow --tail'
   $log = Start-Process -FilePath $run.talosctl -ArgumentList $words -WorkingDirectory $run.folder -NoNewWindow `
@@ -215,8 +215,8 @@ function Test-Clock {
   return Get-Verdict ($name -eq 'hyperv') "its name is $name"
 }
 
-# Who is no administrator has just tried both. An administrator can only read who may make folders there: Hyper-V
-# Administrators, users, everybody.
+# A run without administrator rights has already tried to make the folder and to shut a guest down. An administrator can
+# only check whether Hyper-V Administrators, users or everybody may make folders there.
 function Test-Rights {
   if (-not $run.is_administrator) {
     if (-not $run.is_made) { throw 'without an administrator tbx apply did not come so far' }
@@ -233,7 +233,7 @@ function Get-CodePage {
   return (Read-Text 'page.txt') -replace '\D', ''
 }
 
-# The screen is read back: it shows what became of arrows and dots.
+# Reads the screen back, to see how the console shows arrows and dots.
 function Test-Screen([string]$plan) {
   $before = Get-CodePage
   Start-OnConsole $run.tbx $plan
@@ -247,7 +247,7 @@ function Test-Screen([string]$plan) {
     is_right = $signs.Count -and $signs -notcontains 'U+FFFD' -and $before -eq $after }
 }
 
-# One plan, as each shell writes it into a file, then on the screen.
+# Checks one plan as each shell writes it into a file, and then on the screen.
 function Test-Consoles {
   $plan = 'plan cluster.yaml --sim screen.json'
   $plain = (Invoke-Program $run.tbx $plan).out
@@ -268,7 +268,7 @@ function Test-Consoles {
   return Get-Verdict ($seen -cnotmatch 'WRONG') $seen
 }
 
-# Ctrl-C reaches all who share a console, so tbx gets one of its own, which is minimized. The worker is off by now, and
+# Ctrl-C reaches all processes of a console, so tbx gets a minimized console of its own. The worker is off by now, and
 # tbx starts it.
 function Test-Interrupt {
   [IO.File]::WriteAllText("$($run.folder)\ctrl-c.ps1", @'
@@ -311,7 +311,7 @@ function Test-Download {
   return Get-Verdict $true 'it runs'
 }
 
-# The card that this computer has on a switch, which is named or given by its ID.
+# Returns this computer's network card on a switch. $switch is the switch's name or ID.
 function Get-HostCard([string]$switch) {
   $ids = @(Hyper-V\Get-VMSwitch | Where-Object { $_ -and $switch -in $_.Name, "$($_.Id)" } | ForEach-Object { "$($_.Id)" })
   $of_host = @(Hyper-V\Get-VMNetworkAdapter -ManagementOS | Where-Object { $_ -and $ids -contains "$($_.SwitchId)" })
@@ -326,7 +326,7 @@ function Get-Cards {
   return @{ default = Get-HostCard $run.switch; own = Get-HostCard 'tbx-tbx-try' }
 }
 
-# Without the detour over an address from DHCP: talosctl dials the node address itself.
+# Has talosctl dial the node address directly, and not the address from DHCP.
 function Test-FromHost {
   $address = [string](Get-Mark 'tbx-try-cp-01').node_address
   $answer = Invoke-Program $run.talosctl "--talosconfig _out\tbx-try\talosconfig -e $address -n $address read /proc/uptime"
@@ -356,7 +356,7 @@ function Test-Morning {
   return Get-Verdict ($answer.is_there -and $is_same) "$($answer.seen); $($seen -join '; ')"
 }
 
-# Without a link that drops, Talos keeps its old lease, and the nodes have no way out until an apply.
+# If the link does not drop, Talos keeps its old lease, and the nodes can't reach the internet until an apply.
 function Test-MovedSwitch {
   $before = Read-Text 'evening.json' | ConvertFrom-Json
   if ("$($before.default.addresses)" -eq "$((Get-Cards).default.addresses)") { throw 'it has not moved since the evening' }
@@ -377,12 +377,12 @@ function Test-Destroy {
   return Get-Verdict ($answer.code -eq 0 -and $left -eq 0) "$($answer.told)`nleft: $left"
 }
 
-# ---- What goes round them.
+# ---- Setting up, running the points, reporting and cleaning up.
 
-# In a PowerShell of its own, so that a point that hangs can be left behind.
+# Runs a point in a separate runspace, so that the script can abandon a point that hangs.
 function Invoke-Point($point) {
   $begin = Get-Date
-  # It begins with what this one began with, which not every host tells.
+  # The new runspace starts from this one's initial state, if the PowerShell host exposes that state.
   try { $shell = [PowerShell]::Create([Runspace]::DefaultRunspace.InitialSessionState) } catch {
     $shell = [PowerShell]::Create()
   }
@@ -401,7 +401,7 @@ function Invoke-Point($point) {
   $point.took = [int]((Get-Date) - $begin).TotalSeconds
 }
 
-# Of the user, the computer, its other VMs, and addresses that all the world knows.
+# Hides the names of the user, the computer and its other VMs, and all public addresses.
 function Hide-Names([string]$text) {
   $text = $text.Replace($run.folder, '<folder>')
   foreach ($name in @($run.names | Where-Object { $_ } | Sort-Object Length -Descending)) {
@@ -432,7 +432,7 @@ function Stop-Script([string]$why) {
   exit 1
 }
 
-# Those that `tbx tools --install` fetched have their release in their names.
+# The tools that `tbx tools --install` downloaded have their release in their file names.
 function Find-Tool([string]$named, [string]$tool) {
   $own = @(Get-ChildItem -Path "$env:LOCALAPPDATA\tbx\tools\$tool-*.exe" -ErrorAction SilentlyContinue)
   return Find-Program (@($named, $tool) + @($own | Select-Object -Last 1 -ExpandProperty FullName))
@@ -461,7 +461,7 @@ function Assert-NamesAreFree([string]$folder, $machines) {
   if (-not $Again) { Write-Host "An earlier run was cut off, or left this for -Again. What it left is deleted first.`n" }
 }
 
-# Whatever could keep the run from going well is looked for before anything is made.
+# Checks all preconditions before anything is made, and returns the state of the run.
 function Get-Run {
   $program = if ($Tbx) { Find-Program $Tbx } else { Find-Program "$PSScriptRoot\tbx.exe", 'tbx' }
   if (-not $program) { Stop-Script 'tbx.exe is neither beside this script nor in PATH: name it with -Tbx' }
@@ -497,7 +497,7 @@ function Get-Run {
     functions = @($own | ForEach-Object { "function $($_.Name) { $($_.Definition) }" }) -join "`n" }
 }
 
-# The switch of -Leave. Its address goes first: Windows may keep that for a card that is gone.
+# Removes the switch that -Leave made. Its address goes first, because Windows may keep the address of a removed card.
 function Remove-OwnSwitch {
   $own = @(Hyper-V\Get-VMSwitch | Where-Object { $_ -and $_.Name -eq 'tbx-tbx-try' })
   if (-not $own.Count) { return }
@@ -507,8 +507,8 @@ function Remove-OwnSwitch {
   Hyper-V\Remove-VMSwitch -VMSwitch $own[0] -Force
 }
 
-# Whatever tbx could do of it: our VMs by what lies in our folder, then the folder. A PowerShell that tbx has left may
-# still make a VM, and a disk may be held for some seconds.
+# Removes the VMs in this script's folder, then the folder, however far tbx got. Retries, because a PowerShell that tbx
+# left running may still make a VM, and a disk may stay locked for some seconds.
 function Remove-All {
   for ($left = 20; $left; $left--) {
     try {
@@ -539,7 +539,7 @@ spec:
   controlPlane: {memory: 2Gi, disk: 10Gi}
   workers: {count: 1, memory: 2Gi, disk: 10Gi}
 "@)
-  # tbx writes this one instead of yours, and takes out what is its own.
+  # tbx edits this hosts file instead of the real one, and has to remove only its own lines.
   $run.hosts = "# Somebody's own line`r`n127.0.0.1 own.example`r`n"
   $ours = "# >>> tbx tbx-try`r`n127.0.0.1 old.example`r`n# <<< tbx tbx-try`r`n"
   [IO.File]::WriteAllText("$($run.folder)\hosts", $run.hosts + $ours)
@@ -553,7 +553,7 @@ function Invoke-Points {
   }
 }
 
-# What is going to happen, in the three forms of this script.
+# Says what the script is going to do: by default, with -Leave, or with -Again.
 function Get-Announcement {
   $made = "  two VMs of 2 GiB  tbx-try-cp-01 and tbx-try-worker-01, on '$Switch'
   a folder          $($run.folder)
@@ -603,7 +603,7 @@ try {
   Invoke-Points
 } finally {
   foreach ($name in $variables.Keys) { [Environment]::SetEnvironmentVariable($name, $before[$name]) }
-  # After Ctrl-C tbx finishes what runs.
+  # After Ctrl-C, wait until tbx has finished its running steps.
   if ($run.work) { $null = $run.work.AsyncWaitHandle.WaitOne(60000) }
   # Without the notes of the evening there is nothing to compare with in the morning.
   $is_left = $Leave -and (Test-Path -LiteralPath "$($run.folder)\evening.json")

@@ -17,7 +17,7 @@ import (
 	"github.com/siderolabs/talos/pkg/machinery/nethelpers"
 )
 
-// Types that read and write their values in a way of their own, as the head of the table names them.
+// formats maps the types that have their own text form to the words that head.txt explains.
 var formats = map[string]string{
 	"block.ByteSize":                  "size",
 	"block.PercentageSize":            "size",
@@ -43,7 +43,7 @@ var formats = map[string]string{
 	"v1alpha1.InstallDiskSizeMatcher": "text",
 }
 
-// Texts of which Talos takes only these, though their type says nothing of it.
+// choices lists the allowed values of string fields whose Go type does not restrict them.
 // Source: pkg/machinery/config/types/v1alpha1/v1alpha1_validation.go and v1alpha1_logging.go; for files WriteUserFiles in
 // internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_sequencer_tasks.go.
 var choices = map[string]string{
@@ -61,7 +61,7 @@ var choices = map[string]string{
 	"v1alpha1.ClusterInlineManifest.contents": "manifest",
 }
 
-// More names than that are numbers in the first place, as those of routing tables are.
+// An enumeration with more names than this is really a number, such as a routing table.
 const mostNames = 40
 
 type description struct {
@@ -72,7 +72,7 @@ func nameOf(t reflect.Type) string {
 	return path.Base(t.PkgPath()) + "." + t.Name()
 }
 
-// onlyNamesOf is for a text that is checked against the names of an enumeration.
+// onlyNamesOf describes a string field that Talos checks against the names of an enumeration.
 func onlyNamesOf(t reflect.Type) string {
 	if names := namesOf(t); names != "text" {
 		return "=" + names
@@ -81,7 +81,7 @@ func onlyNamesOf(t reflect.Type) string {
 	return "text"
 }
 
-// namesOf tells the values of an enumeration: those that it reads back as they were.
+// namesOf lists the names of an enumeration's values that survive being written and read back.
 func namesOf(t reflect.Type) string {
 	var names []string
 
@@ -188,7 +188,7 @@ func inlinedMap(t reflect.Type) reflect.Type {
 	return nil
 }
 
-// describe prints the fields of a mapping, with those of the types that it is made of.
+// describe prints the fields of a mapping, and the fields of the types that the mapping contains.
 func (d description) describe(name string, t reflect.Type) {
 	if d.known[t] {
 		return

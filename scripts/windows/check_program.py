@@ -12,7 +12,7 @@ OF_WINDOWS = {"advapi32", "bcrypt", "kernel32", "mswsock", "ntdll", "shell32", "
 
 
 class Program:
-    """What stands in the headers of a PE32+ file."""
+    """The headers of a PE32+ file."""
 
     def __init__(self, data: bytes) -> None:
         self.data = data
@@ -27,7 +27,7 @@ class Program:
         ]
 
     def place(self, address: int) -> int:
-        """Where in the file that lies which is at this address in memory."""
+        """Translate an address in memory into an offset in the file."""
         for _, start, size, at in self.sections:
             if start <= address < start + size:
                 return at + address - start

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Whether Visual Studio would take the sources with parts for Windows, as far as clang can tell: without GNU extensions, with the
-# macros min and max that its windows.h has. Needs what `make windows-x64` leaves.
+# Checks with clang whether Visual Studio would accept the sources that have code for Windows: without GNU extensions,
+# and with the macros min and max of its windows.h. Run `make windows-x64` first.
 # usage: scripts/windows/check_rules.sh [JOBS]
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -20,7 +20,7 @@ cat >$headers/windows.h <<'END'
 #define max(a, b) (((a) > (b)) ? (a) : (b))
 #endif
 END
-# As the build defines them.
+# Use the same macro definitions as the build.
 definitions=$(sed -n 's/.* INTERFACE \(NOMINMAX .*\))$/\1/p' cmake/windows.cmake | sed 's/[^ ]*/-D&/g')
 check() {
   # shellcheck disable=SC2086  # several words

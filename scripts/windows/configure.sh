@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sets build/windows-x64 or build/windows-arm64 up, anew where the compilers or libraries are others than before.
+# Configures build/windows-x64 or build/windows-arm64. Starts from scratch if the compilers or libraries have changed.
 # usage: scripts/windows/configure.sh x64|arm64
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes what tbx.exe is built with on Debian 12: the compilers, the libraries of libraries.tsv, a toolchain file for CMake.
-# All of it lies in a cache folder outside the tree; says nothing when it is there.
+# Everything lies in a cache folder outside the tree. The script prints nothing if the cache is complete.
 # usage: scripts/windows/libraries.sh x64|arm64…     makes it
 #        scripts/windows/libraries.sh print x64      only says where it is: toolchain.cmake, lib, include, licences
 set -euo pipefail
@@ -11,7 +11,7 @@ tables=("$here/libraries.tsv" "$here/test_libraries.tsv")
 
 fail() { echo "scripts/windows/libraries.sh: $*" >&2; exit 1; }
 
-# What is made of other sources, or in another way, lies in another folder.
+# The folder's name is a hash of the sources and of the build recipe, so a change of either gives a new folder.
 folder_of() {
   local made_of
   made_of=$({ cat "${tables[@]}" "$here/toolchain.cmake" "$here/libraries/CMakeLists.txt"; declare -f make_for write_tools; } |
@@ -20,7 +20,7 @@ folder_of() {
 }
 rows() { cat "${tables[@]}" | grep -v '^#'; }
 
-# Debian's packages and sources, without touching the lists of this machine.
+# Runs apt-get for Debian's packages and sources, without touching this machine's package lists.
 apt() {
   local apt=$cache/apt
   if [[ ! -e $apt/apt.conf ]]; then
@@ -65,7 +65,7 @@ fetch() {
   rm -rf "$scratch"
 }
 
-# One zig compiles for all; it makes its runtime when it first links, and keeps it.
+# One zig compiles for both processors. zig builds its runtime at the first link, and caches it.
 unpack_zig() {
   local file=$1 to=$2
   if [[ -x $to/ziglang/zig ]]; then return; fi
@@ -75,27 +75,27 @@ unpack_zig() {
   mv "$to.new" "$to"
 }
 
-# CMake and ccache want a program of one word for each tool.
+# Writes a wrapper script for each tool, because CMake and ccache need a command of one word.
 write_tools() {
   local bin=$1 zig=$2 machine=$3 tool
   mkdir -p "$bin"
   local start="#!/bin/sh
 export ZIG_GLOBAL_CACHE_DIR='$cache/zig-cache' ZIG_LOCAL_CACHE_DIR='$cache/zig-cache'"
-  # To tell CMake who it is, it need not link, which takes minutes the first time.
+  # CMake can identify the compiler without linking, which takes minutes the first time.
   for tool in cc c++; do echo "$start
 case \$* in *CompilerId.c*) set -- -c \"\$@\" ;; esac
 exec '$zig' $tool -target $machine-windows-gnu \"\$@\"" >"$bin/$tool"; done
   for tool in ar ranlib; do echo "$start
 exec '$zig' $tool \"\$@\"" >"$bin/$tool"; done
-  # CMake's last words are the object and the source. What lies before them is for the compiler of another maker.
+  # CMake's last two arguments are the object and the source. The earlier ones are for another resource compiler.
   echo "$start
 shift \$((\$# - 2))
 exec '$zig' rc /:output-format coff /:target $machine /fo \"\$1\" \"\$2\"" >"$bin/rc"
   chmod +x "$bin"/*
 }
 
-# What zig links into each program it makes when the first one is linked, for three minutes on one core: that begins now,
-# beside the libraries and what is compiled with them. Whoever links meanwhile waits for it.
+# zig builds its runtime at the first link, which takes three minutes on one core. Start that now, in parallel with the
+# other builds. A link that starts meanwhile waits for the runtime.
 begin_runtime() {
   echo 'int main() {}' >"$1/empty.cpp"
   "$1/bin/c++" -O2 -static -s "$1/empty.cpp" -o "$1/empty.exe" </dev/null >/dev/null 2>&1 {lock}>&- &
@@ -145,7 +145,7 @@ make_for() {
 if [[ ${1:-} == print ]]; then folder_of "${2:?x64 or arm64}"; exit; fi
 [[ $(uname -m) == x86_64 ]] || fail "the compiler that libraries.tsv names runs on x86-64 only"
 mkdir -p "$files"
-exec {lock}>"$cache/lock"  # two at once would only be slower
+exec {lock}>"$cache/lock"  # two runs at once would only be slower
 flock "$lock"
 while IFS=$'\t' read -r name version _ file sum; do fetch "$name" "$version" "$file" "$sum"; done < <(rows)
 for processor in "${@:?x64 or arm64}"; do

@@ -50,7 +50,7 @@ try {
   Wait-Address "$Subnet.1"
   Add-Dhcp $card
 } catch {
-  # Half a switch would be in the way of the next try.
+  # Remove the half-made switch, which would block the next attempt.
   Remove-DhcpServerv4Scope -ScopeId "$Subnet.0" -Force -ErrorAction SilentlyContinue
   Remove-NetNat -Name $Name -Confirm:$false -ErrorAction SilentlyContinue
   Remove-VMSwitch -Name $Name -Force

@@ -8,10 +8,10 @@ foreach(tool IN ITEMS C_COMPILER:cc CXX_COMPILER:c++ AR:ar RANLIB:ranlib RC_COMP
   set(CMAKE_${variable} "${CMAKE_CURRENT_LIST_DIR}/bin/${program}")
 endforeach()
 
-# The first program that is linked takes minutes, since zig makes its runtime then: CMake's trials need none.
+# The first link takes minutes, because zig builds its runtime then. CMake's test compilations need no link.
 set(CMAKE_TRY_COMPILE_TARGET_TYPE STATIC_LIBRARY)
 
-# Never what Debian has for itself.
+# Never use the libraries and headers of the Debian host.
 set(CMAKE_FIND_ROOT_PATH "${CMAKE_CURRENT_LIST_DIR}")
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 foreach(kind IN ITEMS LIBRARY INCLUDE PACKAGE)
