@@ -85,7 +85,7 @@ function Get-Verdict([bool]$is_expected, [string]$seen) {
   return @{ verdict = $(if ($is_expected) { 'as expected' } else { 'different' }); seen = $seen }
 }
 
-# Everything runs in the script's folder, where words need no quotes. Stopping the point stops the program.
+# Runs a program in the script's folder, so paths need no quotes. If the point is stopped, the program stops, too.
 function Invoke-Program([string]$program, [string]$words) {
   # PowerShell turns lines on stderr into errors.
   $ErrorActionPreference = 'Continue'

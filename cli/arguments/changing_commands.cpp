@@ -1,4 +1,4 @@
-// The commands that change a cluster or its file, as data.
+// The command table's rows for the commands that change a cluster or its file.
 #include "cli/arguments/command_parts.h"
 
 namespace tbx {

@@ -1,4 +1,4 @@
-// tbx doctor, as data.
+// The row of tbx doctor in the command table.
 #include "cli/arguments/command_parts.h"
 
 namespace tbx {

@@ -1,4 +1,4 @@
-// The commands that help to use a cluster, and change nothing in it, as data.
+// The command table's rows for the commands that help to use a cluster, and change nothing in it.
 #include "cli/arguments/command_parts.h"
 
 namespace tbx {

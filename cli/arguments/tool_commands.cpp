@@ -1,4 +1,4 @@
-// The commands of the group Tools, as data.
+// The command table's rows for the group Tools.
 #include "cli/arguments/command_parts.h"
 
 namespace tbx {

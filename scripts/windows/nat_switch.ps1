@@ -24,7 +24,8 @@ if (-not (Get-Command Install-WindowsFeature -ErrorAction SilentlyContinue)) {
 }
 if (Get-VMSwitch | Where-Object { $_.Name -eq $Name }) { throw "There is already a switch '$Name': choose another -Name." }
 
-# Windows first looks whether another computer has the address. Until then, the DHCP server doesn't use it.
+# Windows first checks that no other computer has the address. The DHCP server can use the address only after that
+# check.
 function Wait-Address([string]$address) {
   for ($left = 60; $left; $left--) {
     if ([string](Get-NetIPAddress -IPAddress $address).AddressState -eq 'Preferred') { return }

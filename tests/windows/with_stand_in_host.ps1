@@ -31,7 +31,7 @@ function Invoke-Tbx([string]$command, [string]$option) {
 }
 
 $null = New-Item -ItemType Directory -Path "$Folder\iso", "$Folder\drives\C"
-[IO.File]::WriteAllText("$Folder\iso\v1.12.4-amd64.iso", 'an image')  # without it, tbx would download one
+[IO.File]::WriteAllText("$Folder\iso\v1.12.4-amd64.iso", 'an image')  # without this file, tbx would download the ISO
 [IO.File]::WriteAllText("$Folder\cluster.yaml", @"
 apiVersion: tbx/v1
 kind: Cluster

@@ -14,7 +14,7 @@ struct AppliedVersions {
   std::string talos = {};
   std::string kubernetes = {};
 };
-using VersionsById = std::map<std::string, AppliedVersions>;  ///< by the cluster's ID
+using VersionsById = std::map<std::string, AppliedVersions>;  ///< the key is the cluster's ID
 
 std::string clusters_to_text(const HostState& host, const VersionsById& versions, const TextStyle& style);
 
