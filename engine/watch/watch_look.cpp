@@ -102,7 +102,7 @@ bool is_explained(System system, const Overview& overview, const Observed& found
   if (system == System::access) return false;
   if (system == System::helm && found.kubernetes.presence == Presence::unknown) return true;
   return std::ranges::any_of(overview.things, [&](const ThingOverview& thing) {
-    return is_node_not_ready(thing) && (system == System::talos || thing.role == "control-plane");
+    return is_node_not_ready(thing) && (system == System::talos || thing.is_control_plane);
   });
 }
 

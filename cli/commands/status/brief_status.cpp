@@ -16,9 +16,8 @@ namespace {
 bool is_well(const Overview& overview, const Plan& plan) {
   return plan.converged() && overview.life == Life::running && !overview.is_down &&
          std::ranges::all_of(overview.systems, &SystemOverview::is_observable) &&
-         std::ranges::all_of(overview.things, [](const ThingOverview& thing) {
-           return thing.state == Readiness::ready || !thing.is_wanted;
-         });
+         std::ranges::all_of(overview.things,
+                             [](const ThingOverview& thing) { return thing.is_well() || !thing.is_wanted; });
 }
 
 /// "2 nodes, 4 addons, 4 routes"
@@ -80,12 +79,14 @@ std::string troubles_in_brief(const ClusterSpec& wanted, const Observed& found, 
   std::vector<const ThingOverview*> troubles;
   std::size_t width = 0;
   for (const ThingOverview& thing : overview.things) {
-    if (!thing.is_wanted || thing.state == Readiness::ready) continue;
+    if (!thing.is_wanted || thing.is_well()) continue;
     troubles.push_back(&thing);
     width = std::max(width, display_width(printable(thing.name)));
   }
   for (std::size_t i = 0; i < std::min(troubles.size(), most_lines); ++i) {
-    const std::string line = fmt::format("  {}  {}", padded(printable(troubles[i]->name), width), troubles[i]->reason);
+    const ThingOverview& thing = *troubles[i];
+    const std::string& why = thing.reason.empty() ? thing.label : thing.reason;  // a cordoned node has no reason
+    const std::string line = fmt::format("  {}  {}", padded(printable(thing.name), width), why);
     text += shortened(line, static_cast<std::size_t>(options.style.width), options.style) + '\n';
   }
   if (troubles.size() > most_lines) text += fmt::format("  and {} more\n", troubles.size() - most_lines);

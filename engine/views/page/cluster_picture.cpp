@@ -52,7 +52,7 @@ class Picture {
       if (thing.kind == ThingKind::route) routes.things.push_back(&thing);
       if (thing.kind == ThingKind::addon) addons.things.push_back(&thing);
       if (thing.kind != ThingKind::node) continue;
-      const std::string title = title_of_nodes(thing);
+      const std::string title = group_title(thing);
       if (nodes.empty() || nodes.back().title != title) nodes.push_back({title, note_of_nodes(thing), {}});
       nodes.back().things.push_back(&thing);
     }
@@ -62,14 +62,8 @@ class Picture {
     return all;
   }
 
-  static std::string title_of_nodes(const ThingOverview& node) {
-    if (!node.is_wanted) return "Not in the file";
-    if (node.role == "control-plane") return "Control plane";
-    return node.pool == "worker" ? "Workers" : "Workers: " + node.pool;
-  }
-
   std::string note_of_nodes(const ThingOverview& node) const {
-    const bool has_etcd = node.is_wanted && node.role == "control-plane" && overview_.life == Life::running;
+    const bool has_etcd = node.is_wanted && node.is_control_plane && overview_.life == Life::running;
     return has_etcd ? "etcd: " + overview_.etcd.text : "";
   }
 

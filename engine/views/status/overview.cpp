@@ -59,6 +59,12 @@ std::vector<SystemOverview> systems_of(const Observed& found, Life life) {
 
 }  // namespace
 
+std::string group_title(const ThingOverview& node) {
+  if (!node.is_wanted) return "Not in the file";
+  if (node.is_control_plane) return "Control plane";
+  return node.pool == "worker" ? "Workers" : "Workers: " + printable(node.pool);
+}
+
 Overview overview_of(const ClusterSpec& wanted, const Observed& found, const Plan& plan) {
   const Ownership ours(wanted, found, Ownership::Lookups::often);
   Overview overview;

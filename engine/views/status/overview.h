@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,11 +38,24 @@ struct ThingOverview {
   int cpus = 0;                   ///< of a node
   std::int64_t memory_bytes = 0;  ///< of a node
   bool is_running = false;        ///< of a node: its VM runs
+  bool is_cordoned = false;       ///< of a node: Kubernetes starts no new pods on it
+
+  // The JSON document does not have the members below.
+  bool is_control_plane = false;
+  std::string label = {};           ///< the state as `tbx status` prints it; empty for a node that has no Node to show
+  std::optional<Power> power = {};  ///< of a node's VM; empty if no VM was found
+  std::string vm_name = {};         ///< of a node's VM, if it differs from the node's name
   bool operator==(const ThingOverview&) const = default;
+
+  /// True if the thing needs no attention. A cordoned node is ready, but not well.
+  bool is_well() const { return state == Readiness::ready && !is_cordoned; }
 };
 BOOST_DESCRIBE_STRUCT(ThingOverview, (),
                       (kind, name, state, reason, is_wanted, is_there, version, address, role, pool, cpus, memory_bytes,
-                       is_running))
+                       is_running, is_cordoned))
+
+/// The heading of the group that a node belongs to: "Control plane", "Workers: gpu", "Not in the file".
+std::string group_title(const ThingOverview& node);
 
 struct SystemOverview {
   System system = System::hyperv;

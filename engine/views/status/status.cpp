@@ -11,7 +11,6 @@
 #include "engine/rules/bootstrap_rules.h"
 #include "engine/views/status/overview.h"
 #include "engine/views/status/status_machines.h"
-#include "specs/addons/ingress_way.h"
 #include "specs/base/described.h"
 #include "specs/ip.h"
 #include "specs/quantity.h"
@@ -54,7 +53,7 @@ class StatusText {
     if (plan_.is_of_sleeper()) return render_sleep();
     if (const std::string moved = moved_network_text(found_, options_); !moved.empty()) out_ += moved + '\n';
     append_cluster();
-    append_machines(out_, wanted_, found_, style_);
+    append_machines(out_, overview_, found_, style_);
     out_ += '\n';
     append_wrapped(out_, heading("etcd") + "  ", found_etcd(), style_);
     append_addons();
@@ -79,7 +78,7 @@ class StatusText {
   /// The other systems can't answer then.
   std::string render_sleep() {
     out_ += asleep_text(ours_, options_.arguments) + '\n';
-    append_machines(out_, wanted_, found_, style_);
+    append_machines(out_, overview_, found_, style_);
     return std::move(out_);
   }
 
@@ -135,12 +134,17 @@ class StatusText {
         style_);
   }
 
-  std::string release_state(const Release* release) const {
-    if (release == nullptr) return found_.helm.presence == Presence::unknown ? "unknown" : "absent";
-    if (release->status != "deployed") return printable(release->status);
-    if (release->ready == Presence::present) return "ready";
-    if (release->not_ready.empty()) return release->ready == Presence::unknown ? "deployed" : "not ready";
-    return "not ready: " + printable(fmt::format("{}", fmt::join(release->not_ready, "; ")));
+  /// The addons or the routes that the file names.
+  std::vector<const ThingOverview*> wanted_things(ThingKind kind) const {
+    std::vector<const ThingOverview*> things;
+    for (const ThingOverview& thing : overview_.things) {
+      if (thing.kind == kind && thing.is_wanted) things.push_back(&thing);
+    }
+    return things;
+  }
+
+  void append_state(const std::string& first, const ThingOverview& thing) {
+    append_wrapped(out_, first, thing.label, style_, thing.is_well() ? Ink::green : Ink::red);
   }
 
   void append_addons() {
@@ -153,40 +157,22 @@ class StatusText {
       name_width = std::max(name_width, display_width(addon.name));
       version_width = std::max(version_width, display_width(addon.version));
     }
-    for (const AddonSpec& addon : wanted_.addons) {
-      const Release* release = release_named(found_.helm, addon.name);
-      const std::string state = release_state(release);
-      const std::string version = printable(release == nullptr ? addon.version : release->version);
-      const std::string first =
-          fmt::format("  {}  {}  ", padded(addon.name, name_width), padded(version, version_width));
-      append_wrapped(out_, first, state, style_, state == "ready" ? Ink::green : Ink::red);
+    for (const ThingOverview* addon : wanted_things(ThingKind::addon)) {
+      const std::string version = padded(printable(addon->version), version_width);
+      append_state(fmt::format("  {}  {}  ", padded(addon->name, name_width), version), *addon);
     }
-  }
-
-  std::string route_state(const RouteSpec& route, bool& answers) const {
-    const auto probe = std::find_if(found_.access.probes.begin(), found_.access.probes.end(),
-                                    [&](const ProbeState& each) { return each.host == route.host; });
-    answers = probe != found_.access.probes.end() && probe->answers;
-    if (probe == found_.access.probes.end())
-      return found_.access.presence == Presence::unknown ? "unknown" : "not probed";
-    return fmt::format("{}{}", answers ? "answers" : "does not answer",
-                       probe->detail.empty() ? "" : fmt::format(" ({})", printable(probe->detail)));
   }
 
   void append_routes() {
-    if (wanted_.routes.empty()) return;
+    const std::vector<const ThingOverview*> routes = wanted_things(ThingKind::route);
+    if (routes.empty()) return;
     out_ += '\n' + heading("Routes") + '\n';
     std::size_t width = 0;
-    for (const RouteSpec& route : wanted_.routes) width = std::max(width, address_of(route).size());
-    for (const RouteSpec& route : wanted_.routes) {
-      bool answers = false;
-      const std::string state = route_state(route, answers);
-      append_wrapped(out_, fmt::format("  {}  ", padded(address_of(route), width)), state, style_,
-                     answers ? Ink::green : Ink::red);
+    for (const ThingOverview* route : routes) width = std::max(width, printable(route->address).size());
+    for (const ThingOverview* route : routes) {
+      append_state(fmt::format("  {}  ", padded(printable(route->address), width)), *route);
     }
   }
-
-  std::string address_of(const RouteSpec& route) const { return printable(web_address(ingress_way_, route)); }
 
   void append_credentials() {
     const CredentialState& state = found_.credentials;
@@ -217,7 +203,6 @@ class StatusText {
   const Overview overview_ = overview_of(wanted_, found_, plan_);
   const Ownership ours_ = Ownership(wanted_, found_);
   const EtcdPhase phase_ = etcd_phase(ours_);
-  const IngressWay ingress_way_ = ingress_way(wanted_);
   std::string told_;  ///< the first reason why something is unknown
   std::string out_;
 };

@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "engine/facts/ownership.h"
 #include "specs/base/described.h"
 
 namespace tbx {
@@ -19,7 +18,9 @@ struct MachineRow {
   std::string address;
   std::string talos;
   std::string node;
+  bool is_running = false;
   bool is_well = false;
+  Ink node_ink = Ink::plain;
 };
 
 struct Pool {
@@ -30,9 +31,9 @@ struct Pool {
 std::string or_dash(std::string text) { return text.empty() ? "-" : printable(text); }
 
 /// A node without a VM has no Talos to ask.
-std::string talos_cell(const Observed& found, std::string_view name, const Machine* machine) {
-  if (machine == nullptr && found.host.presence == Presence::present) return "-";
-  const TalosNode* talos = talos_node(found, name);
+std::string talos_cell(const Observed& found, const ThingOverview& node) {
+  if (!node.power && found.host.presence == Presence::present) return "-";
+  const TalosNode* talos = talos_node(found, node.name);
   if (talos == nullptr || talos->presence == Presence::unknown) {
     return found.talos_presence == Presence::absent ? "-" : "unknown";
   }
@@ -41,50 +42,28 @@ std::string talos_cell(const Observed& found, std::string_view name, const Machi
                                           : fmt::format("{} {}", talos->version, enum_name(talos->stage)));
 }
 
-std::string node_cell(const Observed& found, std::string_view name) {
-  if (found.kubernetes.presence == Presence::unknown) return "unknown";
-  const KubernetesNode* node = kubernetes_node(found.kubernetes, name);
-  if (node == nullptr) return "-";
-  if (!node->ready) return "NotReady";
-  return node->unschedulable ? "cordoned" : "Ready";
-}
-
-MachineRow row_of(const Observed& found, const std::string& name, const Machine* machine) {
-  MachineRow row{printable(name), "absent", "-", talos_cell(found, name, machine), node_cell(found, name), false};
-  if (machine != nullptr) {
-    if (!machine->vm_name.empty()) row.name += fmt::format(" (VM {})", printable(machine->vm_name));
-    row.power = enum_name(machine->power);
-    row.address = or_dash(machine->dhcp_address);
-  } else if (found.host.presence == Presence::unknown) {
-    row.power = row.address = "unknown";
-  }
-  // Kubernetes takes 40 s to notice.
-  const bool is_off = machine != nullptr && machine->power != Power::running;
-  if (is_off && row.node == "Ready") row.node = "NotReady soon";
-  if (is_off && row.node == "unknown") row.node = "-";  // of a cluster that is off there is nothing to know
-  row.is_well = row.power == "running" && row.node == "Ready";
+MachineRow row_of(const Observed& found, const ThingOverview& node) {
+  MachineRow row{.name = printable(node.name),
+                 .power = node.power ? enum_name(*node.power) : "absent",
+                 .address = or_dash(node.address),
+                 .talos = talos_cell(found, node),
+                 .node = or_dash(node.label),
+                 .is_running = node.is_running,
+                 .is_well = node.is_well()};
+  if (!node.vm_name.empty()) row.name += fmt::format(" (VM {})", printable(node.vm_name));
+  if (!node.power && found.host.presence == Presence::unknown) row.power = row.address = "unknown";
+  if (!node.label.empty()) row.node_ink = row.is_well ? Ink::green : Ink::red;
   return row;
 }
 
-std::string pool_title(const NodeSpec& node) {
-  if (node.role == Role::control_plane) return "Control plane";
-  return node.pool == "worker" ? "Workers" : fmt::format("Workers: {}", printable(node.pool));
-}
-
-std::vector<Pool> pools_of(const ClusterSpec& wanted, const Observed& found) {
+std::vector<Pool> pools_of(const Overview& overview, const Observed& found) {
   std::vector<Pool> pools;
-  for (const NodeSpec& node : wanted.nodes) {
-    std::string title = pool_title(node);
+  for (const ThingOverview& thing : overview.things) {
+    if (thing.kind != ThingKind::node) continue;
+    std::string title = group_title(thing);
     if (pools.empty() || pools.back().title != title) pools.push_back({std::move(title), {}});
-    pools.back().rows.push_back(row_of(found, node.name, our_machine(found, wanted, node.name)));
+    pools.back().rows.push_back(row_of(found, thing));
   }
-  Pool others{"Not in the file", {}};
-  for (const Machine& machine : found.host.machines) {
-    const bool is_extra =
-        is_ours(machine.mark, wanted, found.credentials) && wanted_node(wanted, machine.name) == nullptr;
-    if (is_extra) others.rows.push_back(row_of(found, machine.name, &machine));
-  }
-  if (!others.rows.empty()) pools.push_back(std::move(others));
   return pools;
 }
 
@@ -93,11 +72,11 @@ using Widths = std::array<std::size_t, 4>;
 constexpr std::size_t indent = 2;  ///< of a row below its title
 
 void append_row(std::string& out, const MachineRow& row, const Widths& widths, const TextStyle& style) {
-  const Ink power = row.power == "running" ? Ink::green : Ink::red;
-  const Ink node = row.node == "Ready" ? Ink::green : row.node == "-" ? Ink::plain : Ink::red;
-  out += fmt::format("  {}  {}{}  {}  {}  {}\n", padded(shortened(row.name, widths[0], style), widths[0]),
-                     painted(power, row.power, style), std::string(widths[1] - display_width(row.power), ' '),
-                     padded(row.address, widths[2]), padded(row.talos, widths[3]), painted(node, row.node, style));
+  const Ink power = row.is_running ? Ink::green : Ink::red;
+  out +=
+      fmt::format("  {}  {}{}  {}  {}  {}\n", padded(shortened(row.name, widths[0], style), widths[0]),
+                  painted(power, row.power, style), std::string(widths[1] - display_width(row.power), ' '),
+                  padded(row.address, widths[2]), padded(row.talos, widths[3]), painted(row.node_ink, row.node, style));
 }
 
 Widths widths_of(const std::vector<Pool>& pools) {
@@ -134,8 +113,8 @@ void append_pool(std::string& out, const Pool& pool, const Widths& widths, const
 
 }  // namespace
 
-void append_machines(std::string& out, const ClusterSpec& wanted, const Observed& found, const TextStyle& style) {
-  const std::vector<Pool> pools = pools_of(wanted, found);
+void append_machines(std::string& out, const Overview& overview, const Observed& found, const TextStyle& style) {
+  const std::vector<Pool> pools = pools_of(overview, found);
   const Widths widths = widths_of(pools);
   for (const Pool& pool : pools) {
     out += '\n';

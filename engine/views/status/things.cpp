@@ -16,14 +16,20 @@
 namespace tbx {
 namespace {
 
+/// The judgement of one thing. The members mean the same as in ThingOverview.
 struct Answer {
   Readiness state = Readiness::unknown;
   std::string reason;
+  std::string label;
 };
 
-Answer ready() { return {Readiness::ready, ""}; }
-Answer not_ready(std::string_view reason) { return {Readiness::not_ready, printable(reason)}; }
-Answer unknown(std::string_view reason) { return {Readiness::unknown, printable(reason)}; }
+Answer ready(std::string_view label) { return {Readiness::ready, "", printable(label)}; }
+Answer not_ready(std::string_view reason, std::string_view label) {
+  return {Readiness::not_ready, printable(reason), printable(label)};
+}
+Answer unknown(std::string_view reason, std::string_view label) {
+  return {Readiness::unknown, printable(reason), printable(label)};
+}
 
 std::string power_text(Power power) {
   switch (power) {
@@ -49,15 +55,17 @@ std::string not_ready_text(const TalosNode* talos) {
 }
 
 Answer node_answer(const Observed& found, std::string_view name, const Machine* machine) {
-  const KubernetesNode* node = kubernetes_node(found.kubernetes, name);
-  if (found.host.presence == Presence::present) {
-    if (machine == nullptr) return not_ready("no VM");
-    // Kubernetes takes 40 s to notice.
-    if (machine->power != Power::running) return not_ready(power_text(machine->power));
+  const bool is_known = found.kubernetes.presence != Presence::unknown;
+  const KubernetesNode* node = is_known ? kubernetes_node(found.kubernetes, name) : nullptr;
+  if (found.host.presence == Presence::present && (machine == nullptr || machine->power != Power::running)) {
+    const std::string reason = machine == nullptr ? "no VM" : power_text(machine->power);
+    if (node == nullptr) return not_ready(reason, "");
+    return not_ready(reason, node->ready ? "NotReady soon" : "NotReady");  // Kubernetes takes 40 s to notice
   }
-  if (found.kubernetes.presence == Presence::unknown) return unknown("Kubernetes does not answer");
-  if (node == nullptr) return not_ready("not in Kubernetes");
-  return node->ready ? ready() : not_ready(not_ready_text(talos_node(found, name)));
+  if (!is_known) return unknown("Kubernetes does not answer", "unknown");
+  if (node == nullptr) return not_ready("not in Kubernetes", "");
+  if (!node->ready) return not_ready(not_ready_text(talos_node(found, name)), "NotReady");
+  return ready(node->unschedulable ? "cordoned" : "Ready");
 }
 
 class Things {
@@ -94,32 +102,37 @@ class Things {
     thing.name = name;
     thing.state = answer.state;
     thing.reason = std::move(answer.reason);
+    thing.label = std::move(answer.label);
     return thing;
   }
 
   void add_node(const NodeSpec& spec) {
     const Machine* machine = ours_.machine(spec.name);
     ThingOverview& thing = add(ThingKind::node, spec.name, node_answer(found_, spec.name, machine));
-    thing.role = spec.role == Role::control_plane ? "control-plane" : "worker";
     thing.pool = spec.pool;
     thing.cpus = spec.cpu_count;
     thing.memory_bytes = spec.memory_mib * mebibyte;
-    describe(thing, machine);
+    describe(thing, spec.role, machine);
   }
 
   void add_extra_node(const Machine& machine) {
     ThingOverview& thing = add(ThingKind::node, machine.name, node_answer(found_, machine.name, &machine));
     thing.is_wanted = false;
-    thing.role = place_of(wanted_, machine.name, machine.mark).role == Role::control_plane ? "control-plane" : "worker";
-    describe(thing, &machine);
+    describe(thing, place_of(wanted_, machine.name, machine.mark).role, &machine);
   }
 
   /// A node without a VM has the sizes of the file, if any.
-  void describe(ThingOverview& thing, const Machine* machine) const {
-    thing.is_there = machine != nullptr || kubernetes_node(found_.kubernetes, thing.name) != nullptr;
+  void describe(ThingOverview& thing, Role role, const Machine* machine) const {
+    thing.is_control_plane = role == Role::control_plane;
+    thing.role = thing.is_control_plane ? "control-plane" : "worker";
+    const KubernetesNode* node = kubernetes_node(found_.kubernetes, thing.name);
+    thing.is_there = machine != nullptr || node != nullptr;
+    thing.is_cordoned = node != nullptr && node->unschedulable;
     const TalosNode* talos = talos_node(found_, thing.name);
     if (talos != nullptr && talos->presence == Presence::present) thing.version = talos->version;
     if (machine == nullptr) return;
+    thing.power = machine->power;
+    thing.vm_name = machine->vm_name;
     thing.is_running = machine->power == Power::running;
     thing.address = machine->dhcp_address;
     thing.cpus = machine->cpu_count;
@@ -128,12 +141,16 @@ class Things {
 
   Answer release_answer(const Release* release) const {
     if (release == nullptr) {
-      return found_.helm.presence == Presence::unknown ? unknown("Helm does not answer") : not_ready("not installed");
+      return found_.helm.presence == Presence::unknown ? unknown("Helm does not answer", "unknown")
+                                                       : not_ready("not installed", "absent");
     }
-    if (release->status != "deployed") return not_ready(release->status);
-    if (release->ready == Presence::present) return ready();
-    if (!release->not_ready.empty()) return not_ready(fmt::format("{}", fmt::join(release->not_ready, "; ")));
-    return release->ready == Presence::unknown ? unknown("deployed") : not_ready("not ready");
+    if (release->status != "deployed") return not_ready(release->status, release->status);
+    if (release->ready == Presence::present) return ready("ready");
+    if (!release->not_ready.empty()) {
+      const std::string workloads = fmt::format("{}", fmt::join(release->not_ready, "; "));
+      return not_ready(workloads, "not ready: " + workloads);
+    }
+    return release->ready == Presence::unknown ? unknown("deployed", "deployed") : not_ready("not ready", "not ready");
   }
 
   void add_addon(const std::string& name, const std::string& version, const Release* release, bool is_wanted) {
@@ -144,9 +161,13 @@ class Things {
   }
 
   Answer probe_answer(const ProbeState* probe) const {
-    if (probe == nullptr) return unknown("not probed");
-    if (probe->answers) return ready();
-    return not_ready(probe->detail.empty() ? "does not answer" : fmt::format("does not answer ({})", probe->detail));
+    if (probe == nullptr) {
+      return unknown("not probed", found_.access.presence == Presence::unknown ? "unknown" : "not probed");
+    }
+    const std::string detail = probe->detail.empty() ? "" : fmt::format(" ({})", probe->detail);
+    if (probe->answers) return ready("answers" + detail);
+    const std::string failure = "does not answer" + detail;
+    return not_ready(failure, failure);
   }
 
   void add_route(const RouteSpec& route, bool is_wanted) {

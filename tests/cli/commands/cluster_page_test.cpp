@@ -65,6 +65,7 @@ TEST_F(ClusterPage, HasItsFactsAsJsonToo) {
   EXPECT_EQ(status["sentence"], "lab runs.");
   EXPECT_EQ(status["things"][1]["name"], "lab-worker-01");
   EXPECT_EQ(status["things"][1]["state"], "ready");
+  EXPECT_EQ(status["things"][1]["is_cordoned"], false);
 }
 
 }  // namespace

@@ -5,7 +5,10 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/views/page/page.h"
 #include "engine/views/status/etcd_overview.h"
+#include "engine/views/status/status.h"
+#include "engine/watch/watch_look.h"
 #include "tests/support/worlds/converged_world.h"
 
 namespace tbx {
@@ -111,7 +114,9 @@ TEST(Overview, HasEachThingWithWhatIsWrongWithIt) {
                                    .pool = "worker",
                                    .cpus = 2,
                                    .memory_bytes = std::int64_t{4} << 30,
-                                   .is_running = true}));
+                                   .is_running = true,
+                                   .label = "Ready",
+                                   .power = Power::running}));
   EXPECT_EQ(thing_named(overview, "web.local").address, "http://web.local/");
 }
 
@@ -136,6 +141,63 @@ TEST(Overview, NothingHidesWhereAClusterIsAsleep) {
   for (const SystemOverview& system : overview_of(lab(), found).systems) {
     EXPECT_TRUE(system.is_observable) << system.reason;
   }
+}
+
+/// What each view says about lab-worker-02.
+struct Views {
+  std::string table;  ///< its row in `tbx status`
+  std::string page;   ///< the class of its box
+  Gravity watch = Gravity::differs;
+};
+
+Views views_of_worker(const Observed& found) {
+  const ClusterSpec wanted = lab();
+  const Plan plan = make_plan(wanted, found);
+  const Drift drift = drift_of(plan);
+  const Overview overview = tbx::overview_of(wanted, found, plan);
+  EXPECT_FALSE(thing_named(overview, "lab-worker-02").is_well());
+
+  const std::string status = status_text(wanted, found, plan, {});
+  const std::size_t row = status.find("  lab-worker-02  ");
+  const std::string page = page_of({.overview = overview, .plan = plan, .drift = drift, .arguments = "cluster.yaml"});
+  const std::size_t box_end = page.find(R"(" title="lab-worker-02">)");
+  const std::size_t box = page.rfind('"', box_end - 1) + 1;
+  Views views{.table = status.substr(row, status.find('\n', row) - row), .page = page.substr(box, box_end - box)};
+
+  const WatchLook look = watch_look({.overview = overview, .plan = plan, .drift = drift, .found = found});
+  const auto trouble = std::ranges::find(look.troubles, "lab-worker-02", &Trouble::thing);
+  EXPECT_NE(trouble, look.troubles.end());
+  if (trouble != look.troubles.end()) views.watch = trouble->gravity;
+  return views;
+}
+
+TEST(Overview, StatusPageAndWatchAgreeThatANodeWithoutAVmIsNotReady) {
+  Observed found = test::converged_world(lab());
+  test::lose_machine(found, "lab-worker-02", true);
+  test::node_named(found, "lab-worker-02").ready = true;  // Kubernetes has not noticed yet
+  const Views views = views_of_worker(found);
+  EXPECT_TRUE(views.table.ends_with("  NotReady soon")) << views.table;
+  EXPECT_EQ(views.page, "box down");
+  EXPECT_GE(views.watch, Gravity::not_ready);
+}
+
+TEST(Overview, StatusPageAndWatchAgreeThatACordonedNodeThatIsOffIsNotReady) {
+  Observed found = test::converged_world(lab());
+  test::machine_named(found, "lab-worker-02").power = Power::off;
+  test::node_named(found, "lab-worker-02").unschedulable = true;
+  const Views views = views_of_worker(found);
+  EXPECT_TRUE(views.table.ends_with("  NotReady soon")) << views.table;
+  EXPECT_EQ(views.page, "box down");
+  EXPECT_GE(views.watch, Gravity::not_ready);
+}
+
+TEST(Overview, StatusPageAndWatchAgreeThatACordonedNodeIsReadyButNeedsAttention) {
+  Observed found = test::converged_world(lab());
+  test::node_named(found, "lab-worker-02").unschedulable = true;
+  const Views views = views_of_worker(found);
+  EXPECT_TRUE(views.table.ends_with("  cordoned")) << views.table;
+  EXPECT_EQ(views.page, "box differs");
+  EXPECT_EQ(views.watch, Gravity::differs);
 }
 
 TEST(EtcdText, ShowsTheArithmeticOfTheQuorum) {
