@@ -56,13 +56,21 @@ bool differs(const std::string& path, const Leaf& leaf) {
   return !is_default_to_come && !mean_the_same(path, leaf.of(leaf.running), leaf.of(leaf.wanted));
 }
 
+/// `path` is the key of a setting in Talos' machine config.
+ChangeKind kind_of_setting(std::string_view path) {
+  if (path == "cluster.network.podSubnets" || path == "cluster.network.serviceSubnets") {
+    return ChangeKind::cluster_subnet;
+  }
+  return path.ends_with(".bootTimeout") ? ChangeKind::boot_timeout : ChangeKind::other;
+}
+
 /// Defaults are only named where something was deleted, or is to be.
 Change change_of(const std::string& path, const Leaf& leaf) {
   auto shown = [&](const std::string* said, const std::string* other) {
     bool names_default = said == nullptr && other != nullptr && *other == json_null();
     return said == nullptr && !names_default ? Unset{} : value_of_json(leaf.of(said));
   };
-  return {path, shown(leaf.running, leaf.wanted), shown(leaf.wanted, leaf.running)};
+  return {path, shown(leaf.running, leaf.wanted), shown(leaf.wanted, leaf.running), kind_of_setting(path)};
 }
 
 }  // namespace

@@ -7,10 +7,24 @@
 
 namespace tbx {
 
+/// What a change is about. Code decides by the kind, never by the name of the field. Add a kind when a decision needs
+/// it.
+enum class ChangeKind {
+  other,
+  address,         ///< an address that follows the host's network: in the hosts file, a credentials file or the pool
+  power,           ///< the power state of a VM
+  chart_version,   ///< the chart version of a release
+  chart_value,     ///< one of the values of a release
+  cluster_subnet,  ///< the pod or service subnets in a machine config
+  boot_timeout,    ///< how long Talos waits for a time server at boot
+  host_fact,       ///< a fact that the host reported differently in two observations
+};
+
 struct Change {
   std::string field;
   Value from;
   Value to;
+  ChangeKind kind = ChangeKind::other;  ///< no output and no stored file contains it
   bool operator==(const Change&) const = default;
 };
 

@@ -16,10 +16,12 @@ class Differences {
   void compare(const T& before, const T& after, const std::string& path) {
     if constexpr (DescribedStruct<T>) {
       if (before == after) return;
+      if constexpr (std::is_same_v<T, HostState>) kind_ = ChangeKind::host_fact;
       for_each_member<T>([&](std::string_view key, auto member) {
         if (!is_bound_to<T>(key)) return;
         compare(before.*member, after.*member, path.empty() ? std::string(key) : path + "." + std::string(key));
       });
+      if constexpr (std::is_same_v<T, HostState>) kind_ = ChangeKind::other;
     } else if constexpr (DescribedMap<T>) {
       compare_maps(before, after, path);
     } else if constexpr (DescribedVector<T>) {
@@ -76,10 +78,11 @@ class Differences {
   }
 
   void moved(std::string path, Value from, Value to) {
-    changes_.push_back(Change{std::move(path), std::move(from), std::move(to)});
+    changes_.push_back(Change{std::move(path), std::move(from), std::move(to), kind_});
   }
 
   std::vector<Change> changes_;
+  ChangeKind kind_ = ChangeKind::other;  ///< of the changes in the part that is being compared
 };
 
 }  // namespace

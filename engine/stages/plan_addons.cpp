@@ -72,7 +72,7 @@ Change as_change(const LiveDrift& drift) {
 std::vector<Change> release_changes(const AddonSpec& addon, const Release& release) {
   std::vector<Change> changes;
   if (!addon.version.empty() && !is_same_chart_version(release.version, addon.version)) {
-    changes.push_back({"version", release.version, addon.version});
+    changes.push_back({"version", release.version, addon.version, ChangeKind::chart_version});
   }
   const std::string chart = chart_name(addon);
   if (!release.chart.empty() && !chart.empty() && release.chart != chart) {
@@ -86,7 +86,8 @@ std::vector<Change> release_changes(const AddonSpec& addon, const Release& relea
                             value_changes(release.values, addon.earlier_values).empty();
   const std::string& values = is_as_before ? addon.earlier_values : addon.values;
   for (Change& change : value_changes(release.values, values)) {
-    changes.push_back({"values." + change.field, std::move(change.from), std::move(change.to)});
+    changes.push_back(
+        {"values." + change.field, std::move(change.from), std::move(change.to), ChangeKind::chart_value});
   }
   std::ranges::transform(release.live_drift, std::back_inserter(changes), as_change);
   return changes;
@@ -134,7 +135,7 @@ Step change(const Planning& planning, const ApiAccess& access, const AddonSpec& 
   if (changes.empty()) {
     return unlocked;
   }
-  bool moves = changes.front().field == "version" || lacks_definition(release);
+  bool moves = changes.front().kind == ChangeKind::chart_version || lacks_definition(release);
   Step definitions;
   if (moves && addon.owns_custom_resource_definitions) {
     definitions = planning.builder.add(

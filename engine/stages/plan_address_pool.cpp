@@ -64,11 +64,12 @@ Step plan_address_pool(const Planning& planning, const AddonSteps& addons) {
         {"address-taken", taken + ": set the addon's pool to other addresses, or remove the pool key"});
   }
   std::string to = asked.empty() ? pool_to_be(planning, now) : asked;
-  const Step pool = planning.builder.add({ApplyAddressPool{server->name, asked},
-                                          std::move(reason),
-                                          now.empty() ? Impact::none : Impact::in_place,
-                                          {{"pool", now.empty() ? Value(Existence::absent) : Value(now), to}}},
-                                         {step_of(addons.ready, server->name), planning.own_switch});
+  const Step pool =
+      planning.builder.add({ApplyAddressPool{server->name, asked},
+                            std::move(reason),
+                            now.empty() ? Impact::none : Impact::in_place,
+                            {{"pool", now.empty() ? Value(Existence::absent) : Value(now), to, ChangeKind::address}}},
+                           {step_of(addons.ready, server->name), planning.own_switch});
   for (const AddonSpec& addon : planning.wanted.addons) {
     if (addon.needs_load_balancer) {
       planning.builder.order(pool, step_of(addons.ready, addon.name));

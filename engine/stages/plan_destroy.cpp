@@ -120,8 +120,10 @@ Step delete_machine(const Machine& machine, PlanBuilder& builder) {
   Step stopped;
   // A VM that can't be deleted is not switched off either.
   if (machine.power != Power::off && !builder.why_refused(DeleteMachine{machine.name, machine.id})) {
-    stopped =
-        builder.add({StopMachine{machine.name, machine.id}, reason, Impact::disruptive, {{"power", "running", "off"}}});
+    stopped = builder.add({StopMachine{machine.name, machine.id},
+                           reason,
+                           Impact::disruptive,
+                           {{"power", "running", "off", ChangeKind::power}}});
   }
   return builder.add({DeleteMachine{machine.name, machine.id},
                       reason,

@@ -231,7 +231,7 @@ void bring_into_shape(const Planning& planning, const Membership& membership, co
   std::string reason =
       fmt::format("VM {} is stopped for its new {}", node.spec->name, has_other_sizes(node) ? "size" : "settings");
   if (machine.power != Power::running) {
-    changes.push_back({"power", power_word(machine.power), "running"});
+    changes.push_back({"power", power_word(machine.power), "running", ChangeKind::power});
     reason = fmt::format("VM {} is {}", node.spec->name, power_word(machine.power));
   }
   node.boot = node.disk->was_booted ? Boot::restarts : Boot::blank;

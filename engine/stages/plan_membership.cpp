@@ -119,7 +119,7 @@ std::vector<Step> start_for_the_quorum(const Planning& planning, const Nodes& no
                                                      "without it: start the other control planes first",
                                                      name),
                                          Impact::none,
-                                         {{"power", "off", "running"}}});
+                                         {{"power", "off", "running", ChangeKind::power}}});
     Step address = planning.builder.add({AwaitAddress{name}, fmt::format("{} starts", name)}, {started});
     Step talos = planning.builder.add({AwaitTalos{name}, fmt::format("{} starts", name)}, {address});
     brought_back.push_back(planning.builder.add(

@@ -69,12 +69,13 @@ std::vector<Change> hosts_changes(const Planning& planning, Step address_pool, c
     bool is_there = place != nullptr;
     bool may_stay = is_there && address.empty() && !address_pool.exists();
     if (!may_stay && (!is_there || place->address != address)) {
-      changes.push_back({hosts_field(route.host), is_there ? Value(place->address) : Value(Existence::absent), to});
+      changes.push_back({hosts_field(route.host), is_there ? Value(place->address) : Value(Existence::absent), to,
+                         ChangeKind::address});
     }
   }
   for (const HostsEntry& entry : planning.found.access.hosts) {
     if (!wanted.contains(entry.host)) {
-      changes.push_back({hosts_field(entry.host), entry.address, Existence::absent});
+      changes.push_back({hosts_field(entry.host), entry.address, Existence::absent, ChangeKind::address});
     }
   }
   return changes;

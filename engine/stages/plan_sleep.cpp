@@ -62,7 +62,7 @@ std::vector<Step> stop_all(PlanBuilder& builder, Role role, const std::vector<St
     stops.push_back(builder.add({StopMachine{machine.name, machine.id},
                                  "the whole cluster shuts down",
                                  Impact::disruptive,
-                                 {{"power", "running", "off"}}}));
+                                 {{"power", "running", "off", ChangeKind::power}}}));
     for (Step step : before) {
       builder.order(step, stops.back());
     }

@@ -114,9 +114,7 @@ void await_way_out(const Planning& planning, const NodePlan& node) {
 /// How the running config differs from the wanted one. Empty if a difference can't be changed in an existing cluster.
 std::vector<Change> changes_to_make(const Planning& planning, const NodePlan& node, const Config& config) {
   std::vector<Change> changes = config_changes(node.spec->role, node.talos->config, config);
-  auto moves_a_network = [](const Change& change) {
-    return change.field == "cluster.network.podSubnets" || change.field == "cluster.network.serviceSubnets";
-  };
+  auto moves_a_network = [](const Change& change) { return change.kind == ChangeKind::cluster_subnet; };
   bool is_refused = planning.phase == EtcdPhase::living && std::ranges::any_of(changes, moves_a_network);
   return is_refused ? std::vector<Change>{} : changes;
 }
@@ -182,7 +180,7 @@ void change_config_before_stop(const Planning& planning, const Membership& membe
 bool gets_boot_timeout(const Planning& planning, const NodePlan& node, const Config& config) {
   return node.talos->stage == TalosStage::booting &&
          std::ranges::any_of(changes_to_make(planning, node, config),
-                             [](const Change& change) { return change.field.ends_with(".bootTimeout"); });
+                             [](const Change& change) { return change.kind == ChangeKind::boot_timeout; });
 }
 
 void plan_running(const Planning& planning, const Foundation& base, const Membership& membership, const Nodes& nodes,

@@ -138,7 +138,7 @@ class Waking {
     node.running = builder_.add({StartMachine{name, node.machine == nullptr ? "" : node.machine->id},
                                  fmt::format("VM {} is {}", name, power),
                                  Impact::none,
-                                 {{"power", power, "running"}}},
+                                 {{"power", power, "running", ChangeKind::power}}},
                                 {awake_, node.machine_made});
     for (const NodePlan& other : nodes_) {
       if (node.spec->role == Role::worker && other.spec->role == Role::control_plane) {
@@ -240,7 +240,7 @@ class Waking {
     for (const HostsEntry& line : found_.access.hosts) {
       write.hosts.push_back(line.host);
       if (!address.empty() && line.address != address) {
-        changes.push_back({"hosts." + line.host, line.address, address});
+        changes.push_back({"hosts." + line.host, line.address, address, ChangeKind::address});
       }
     }
     if (write.hosts.empty() || (changes.empty() && !pool.exists())) {

@@ -201,7 +201,7 @@ Step plan_talosconfig(const Planning& planning, const Foundation& base, const No
   Rewrite why =
       why_rewritten("talosconfig", is_there, is_settled, "talosconfig has outdated addresses of the control planes",
                     {"talosconfig.endpoints", joined(credentials.talosconfig_endpoints),
-                     all_known ? joined(wanted) : "(the control planes' addresses)"});
+                     all_known ? joined(wanted) : "(the control planes' addresses)", ChangeKind::address});
   const Step written = planning.builder.add(
       {WriteTalosconfig{planning.wanted.name}, why.reason, Impact::none, {why.change}}, {base.secrets});
   await_host(planning, written);
@@ -228,7 +228,7 @@ Step plan_kubeconfig(const Planning& planning, Step api, const Nodes& nodes) {
   std::string server = named == nullptr ? "(the first control plane's address)" : server_to_write(planning, *named);
   Rewrite why = why_rewritten("kubeconfig", is_there, is_settled,
                               "kubeconfig points to a control plane that has moved or is going away",
-                              {"kubeconfig.server", credentials.kubeconfig_server, server});
+                              {"kubeconfig.server", credentials.kubeconfig_server, server, ChangeKind::address});
   const Step written =
       planning.builder.add({WriteKubeconfig{planning.wanted.name, named == nullptr ? "" : named->spec->name},
                             why.reason,

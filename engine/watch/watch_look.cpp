@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "engine/views/drift/drift_groups.h"
@@ -14,12 +13,6 @@ namespace {
 constexpr std::size_t most_fields = 3;        // of one thing in a message
 constexpr std::size_t longest_trouble = 300;  // columns
 constexpr std::size_t longest_value = 40;     // columns
-
-/// Follows from a restart of the host, from another network, or from other trouble.
-bool is_address_field(const DriftedField& field) {
-  constexpr std::array exact{"talosconfig.endpoints", "kubeconfig.server", "pool"};
-  return field.field.starts_with("hosts.") || std::ranges::find(exact, field.field) != exact.end();
-}
 
 /// Collects what is wrong, by thing.
 class Troubles {
@@ -55,10 +48,9 @@ void add_drift(Troubles& troubles, const Plan& plan, const Drift& drift) {
     if (field.is_waiting) continue;
     const OpTraits& op = traits.at(field.action);
     const bool is_missing = op.verb == Verb::create && op.about != About::cluster;
-    const bool is_address = is_address_field(field);
     const std::string thing = thing_of(field);
     Trouble& trouble = troubles.of(thing, is_missing ? Gravity::missing : Gravity::differs, op.system);
-    trouble.is_address = trouble.is_address && is_address;
+    trouble.is_address = trouble.is_address && field.kind == ChangeKind::address;
     if (++counts[thing] > most_fields) continue;
     const std::string difference = difference_text(field, {}, longest_value);
     append_sentence(trouble, field.field.empty() ? difference : fmt::format("{} {}", field.field, difference));
@@ -108,7 +100,9 @@ bool is_explained(System system, const Overview& overview, const Observed& found
 
 }  // namespace
 
-std::string thing_of(const DriftedField& field) { return is_address_field(field) ? "addresses" : field.target; }
+std::string thing_of(const DriftedField& field) {
+  return field.kind == ChangeKind::address ? "addresses" : field.target;
+}
 
 WatchLook watch_look(const LookedAt& at) {
   const Overview& overview = at.overview;

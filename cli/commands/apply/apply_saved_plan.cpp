@@ -142,7 +142,7 @@ ExitCode apply_saved_plan(const ApplyArguments& arguments, Streams& streams) {
     const Unknown* silent = silent_system(reviewed, plan);
     // What the host says is certain. The rest may only be starting.
     const bool has_host_changed =
-        std::ranges::any_of(moved, [](const Moved& each) { return each.what.starts_with("host."); });
+        std::ranges::any_of(moved, [](const Moved& each) { return each.kind == ChangeKind::host_fact; });
     if (silent != nullptr && !has_host_changed) return wait_for(*silent, arguments, streams);
     return refuse(others, moved, arguments, spec_file, streams);
   }

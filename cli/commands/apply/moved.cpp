@@ -28,7 +28,7 @@ std::string values_text(const Change& change) {
 
 std::vector<Moved> with_values(const std::vector<Change>& changes) {
   std::vector<Moved> moved;
-  for (const Change& change : changes) moved.push_back({change.field, values_text(change)});
+  for (const Change& change : changes) moved.push_back({change.field, values_text(change), change.kind});
   return moved;
 }
 

@@ -12,6 +12,7 @@ namespace tbx {
 struct Moved {
   std::string what;  ///< "host.machines[lab-worker-01].power"
   std::string how;   ///< `was "running", is "off"`; of a secret only that it was changed, and where it is written
+  ChangeKind kind = ChangeKind::other;
 };
 
 /// Compares the spec in the plan with the present one. `wanted`: the present one, masked by the key in `secrets_file`.

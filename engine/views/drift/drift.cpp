@@ -18,28 +18,35 @@ namespace {
 
 using Fields = std::vector<DriftedField>;
 
+DriftedField drifted_field(const Action& action, const Change& change) {
+  return {.target = target_of(action.op),
+          .field = change.field,
+          .from = change.from,
+          .to = change.to,
+          .action = id_of(action),
+          .reason = action.reason,
+          .system = traits_of(action.op).system,
+          .impact = action.impact,
+          .kind = change.kind};
+}
+
 class FieldCollector {
  public:
   void add(const Action& action) {
     if (traits_of(action.op).is_wait()) return;
     Fields& fields = fields_of(target_of(action.op));
-    const std::string id = id_of(action);
     for (const Change& change : action.changes) {
       const auto same =
           std::find_if(fields.begin(), fields.end(), [&](const auto& each) { return each.field == change.field; });
       if (same == fields.end()) {
-        fields.push_back({target_of(action.op), change.field, change.from, change.to, id, action.reason,
-                          traits_of(action.op).system, action.impact});
+        fields.push_back(drifted_field(action, change));
       } else {  // changed in two steps: keep the first value and the last
         same->to = change.to;
-        same->action = id;
+        same->action = id_of(action);
         same->impact = std::max(same->impact, action.impact);
       }
     }
-    if (action.changes.empty()) {
-      fields.push_back(
-          {target_of(action.op), "", Unset{}, Unset{}, id, action.reason, traits_of(action.op).system, action.impact});
-    }
+    if (action.changes.empty()) fields.push_back(drifted_field(action, {"", Unset{}, Unset{}}));
   }
 
   Fields take() {

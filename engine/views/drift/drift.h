@@ -24,6 +24,7 @@ struct DriftedField {
   std::int64_t since_seconds = 0;  ///< when tbx watch first saw that the target differs, since 1970; 0: not known
   /// Somebody changed the cluster, and somebody the file: what it was after the last apply.
   std::optional<Value> applied = {};
+  ChangeKind kind = ChangeKind::other;
   bool operator==(const DriftedField&) const = default;
 
   /// The file asks for something else than at the last apply.

@@ -90,7 +90,7 @@ class Key {
 bool speaks_of(const Key& key, const std::vector<Change>& changes) {
   const std::vector<std::string_view>& fields = key.meaning->fields;
   const auto is_of_key = [&](const Change& change) {
-    const bool is_value = change.field.starts_with("values.");
+    const bool is_value = change.kind == ChangeKind::chart_value;
     return std::ranges::any_of(fields, [&](std::string_view field) { return change.field.starts_with(field); }) &&
            (!is_value || key.holds_value(change.field));
   };

@@ -139,7 +139,7 @@ class Picture {
     const auto found = shown.find(thing.name);
     if (found == shown.end() || look.kind == "new" || look.kind == "asleep") return all;
     for (const DriftedField* field : found->second) {
-      const bool is_told = field->field == "power";  // its reason says so already
+      const bool is_told = field->kind == ChangeKind::power;  // the node's reason already says "off"
       if (!is_told && all.size() < most) all.push_back(short_difference(*field));
     }
     return all;

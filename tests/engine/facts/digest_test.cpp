@@ -33,6 +33,17 @@ TEST(Digest, DoesNotCountWhatMovesByItself) {
   EXPECT_EQ(moved(before, after), std::vector<std::string>{});
 }
 
+TEST(Digest, OnlyDifferencesOnTheHostAreHostFacts) {
+  const Observed before = test::rich_observed();
+  Observed after = before;
+  test::machine_named(after, "demo-worker-02").power = Power::off;
+  after.kubernetes.version = "v9.9.9";
+  const std::vector<Change> changes = differences(before, after);
+  ASSERT_EQ(changes.size(), 2U);
+  EXPECT_EQ(changes[0].kind, ChangeKind::host_fact);
+  EXPECT_EQ(changes[1].kind, ChangeKind::other);
+}
+
 TEST(Digest, CountsWhatAPlanDependsOn) {
   const Observed before = test::rich_observed();
   Observed after = before;

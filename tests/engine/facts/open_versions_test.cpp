@@ -164,7 +164,7 @@ TEST(OpenVersions, OfChartsMoveOnceTheFileNamesThem) {
   EXPECT_EQ(startable_in(make_plan(spec, found)), Ids{}) << "with a v or without, it is one version";
   release->version = "v1.21.1";
   EXPECT_EQ(test::action_in(make_plan(spec, found), "upgrade-release/cert-manager").changes,
-            (std::vector<Change>{{"version", "v1.21.1", "1.22.0"}}));
+            (std::vector<Change>{{"version", "v1.21.1", "1.22.0", ChangeKind::chart_version}}));
 }
 
 /// As a tbx made it that gave Grafana less memory.

@@ -261,7 +261,7 @@ TEST(MakePlan, UpgradesAReleaseOnlyForTheValueThatDiffers) {
   std::ranges::find(found.helm.releases, "cilium", &Release::name)->values = R"({"operator":{"replicas":2}})";
   Plan plan = make_plan(spec, found);
   std::vector<Change> changes = action(plan, "upgrade-release/cilium").changes;
-  EXPECT_TRUE(std::ranges::count(changes, Change{"values.operator.replicas", 2, 1}));
+  EXPECT_TRUE(std::ranges::count(changes, Change{"values.operator.replicas", 2, 1, ChangeKind::chart_value}));
 }
 
 TEST(MakePlan, MendsReachPoolAndHostsFileWhenTheSwitchMoves) {
