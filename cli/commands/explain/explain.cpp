@@ -100,9 +100,9 @@ ExitCode explain_action(const std::string& word, const ExplainInput& input, cons
   if (item) return show(explain_item(input, *item), situation, streams);
   std::string near = word.find('/') == std::string::npos ? near_spec_key(word) : "";
   const std::vector<std::string> rules(rule_names().begin(), rule_names().end());
-  if (near.empty() && item.error().find("did you mean") == std::string::npos) near = did_you_mean(word, rules);
+  if (near.empty() && !item.error().has_suggestion) near = did_you_mean(word, rules);
   say_error(streams, near.empty()
-                         ? item.error()
+                         ? item.error().message
                          : fmt::format("neither the plan nor the cluster file has {}{}", in_quotes(word), near));
   if (!input.plan.complete()) {
     say(streams, fmt::format("The plan is not complete: {}.", input.plan.unknown.front().reason));

@@ -53,9 +53,15 @@ struct PlanItem {
   bool operator==(const PlanItem&) const = default;
 };
 
+struct NoPlanItem {
+  std::string message;
+  bool has_suggestion = false;  ///< the message suggests a similar name
+  bool operator==(const NoPlanItem&) const = default;
+};
+
 /// Finds an action by its ID, the beginning of its ID, its op, or its target. The error lists the candidates if several
 /// match, and suggests similar names if none does.
-tl::expected<PlanItem, std::string> find_plan_item(const Plan& plan, std::string_view word);
+tl::expected<PlanItem, NoPlanItem> find_plan_item(const Plan& plan, std::string_view word);
 
 Explanation explain_item(const ExplainInput& input, const PlanItem& item);
 

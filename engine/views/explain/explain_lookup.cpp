@@ -94,16 +94,17 @@ std::string suggestion(const Entries& entries, std::string_view word) {
 
 }  // namespace
 
-tl::expected<PlanItem, std::string> find_plan_item(const Plan& plan, std::string_view word) {
+tl::expected<PlanItem, NoPlanItem> find_plan_item(const Plan& plan, std::string_view word) {
   const Entries entries = entries_of(plan);
   if (const auto exact = entries.items.find(word); exact != entries.items.end()) return exact->second;
   if (entries.ids.empty()) {
-    return tl::unexpected(fmt::format("the plan is empty, so it has no action {}", in_quotes(word)));
+    return tl::unexpected(NoPlanItem{fmt::format("the plan is empty, so it has no action {}", in_quotes(word))});
   }
   const std::vector<std::string> found = word.empty() ? std::vector<std::string>{} : matching_ids(entries, word);
   if (found.size() == 1) return entries.items.at(found.front());
-  if (found.size() > 1) return tl::unexpected(ambiguous(word, found));
-  return tl::unexpected(fmt::format("the plan has no action {}{}", in_quotes(word), suggestion(entries, word)));
+  if (found.size() > 1) return tl::unexpected(NoPlanItem{ambiguous(word, found)});
+  const std::string near = suggestion(entries, word);
+  return tl::unexpected(NoPlanItem{fmt::format("the plan has no action {}{}", in_quotes(word), near), !near.empty()});
 }
 
 }  // namespace tbx

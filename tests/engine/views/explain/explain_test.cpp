@@ -25,7 +25,7 @@ struct World {
 
   Explanation explain(const std::string& word) const {
     const auto item = find_plan_item(plan, word);
-    EXPECT_TRUE(item) << (item ? "" : item.error());
+    EXPECT_TRUE(item) << (item ? "" : item.error().message);
     return item ? explain_item({plan, trace, wanted, found, "a test"}, *item) : Explanation{};
   }
   std::string text(const std::string& word) const { return explanation_to_text(explain(word), {.ascii = true}); }
@@ -153,13 +153,13 @@ TEST(Explain, FindsAnActionByItsIdABeginningItsOpOrItsTarget) {
   const World world = three_to_one();
   EXPECT_EQ(find_plan_item(world.plan, "leave-etcd/demo-cp-03"), find_plan_item(world.plan, "leave-etcd/demo-cp-03"));
   EXPECT_TRUE(find_plan_item(world.plan, "leave-etcd/demo-cp-02").value().action);
-  EXPECT_EQ(find_plan_item(world.plan, "leave-etcd").error(),
+  EXPECT_EQ(find_plan_item(world.plan, "leave-etcd").error().message,
             "\"leave-etcd\" matches 2 actions; name one of them: leave-etcd/demo-cp-03, leave-etcd/demo-cp-02");
-  EXPECT_EQ(find_plan_item(world.plan, "laeve-etcd/demo-cp-3").error(),
+  EXPECT_EQ(find_plan_item(world.plan, "laeve-etcd/demo-cp-3").error().message,
             "the plan has no action \"laeve-etcd/demo-cp-3\": did you mean \"leave-etcd/demo-cp-03\"?");
-  EXPECT_EQ(find_plan_item(world.plan, "zzz").error(), "the plan has no action \"zzz\"");
-  EXPECT_EQ(find_plan_item(world.plan, "").error(), "the plan has no action \"\"");
-  EXPECT_EQ(find_plan_item(Plan{}, "x").error(), "the plan is empty, so it has no action \"x\"");
+  EXPECT_EQ(find_plan_item(world.plan, "zzz").error().message, "the plan has no action \"zzz\"");
+  EXPECT_EQ(find_plan_item(world.plan, "").error().message, "the plan has no action \"\"");
+  EXPECT_EQ(find_plan_item(Plan{}, "x").error().message, "the plan is empty, so it has no action \"x\"");
   const World sandbox{small_cluster(1, 1), test::empty_host()};
   const auto bootstrap = find_plan_item(sandbox.plan, "boots").value().action;
   ASSERT_TRUE(bootstrap);
