@@ -16,10 +16,10 @@ namespace {
 std::string page_before_any_look() {
   constexpr std::string_view sentence = "tbx is checking the cluster for the first time.";
   return framed_page({.title = std::string(sentence),
-                      .kind = "busy",
+                      .sign = Sign::busy,
                       .header = "",
                       .contents = fmt::format("<section class=\"verdict busy\">{}<div><h1>{}</h1></div></section>\n",
-                                              html_mark("busy"), sentence),
+                                              html_mark(Sign::busy), sentence),
                       .renews_itself = true});
 }
 

@@ -16,7 +16,7 @@ namespace {
 
 /// How a thing is drawn, and the word for those who don't see it.
 struct Look {
-  std::string_view kind;
+  Sign sign;
   std::string_view word;
 };
 
@@ -68,15 +68,15 @@ class Picture {
   }
 
   Look look_of(const ThingOverview& thing) const {
-    if (overview_.life == Life::absent) return {"new", "will be made"};
-    if (overview_.life == Life::asleep) return {"asleep", "stopped"};
-    if (!thing.is_there && thing.kind != ThingKind::route) return {"new", "does not exist"};
-    if (thing.state == Readiness::not_ready) return {"down", "not ready"};
-    if (thing.state == Readiness::unknown) return {"unknown", "not known"};
-    if (differences_.contains(thing.name)) return {"differs", "differs from the file"};
-    if (edits_.contains(thing.name)) return {"edited", "changed in the file"};
-    if (!thing.is_wanted) return {"differs", "not in the file"};
-    return {"ok", "ready"};
+    if (overview_.life == Life::absent) return {Sign::absent, "will be made"};
+    if (overview_.life == Life::asleep) return {Sign::asleep, "stopped"};
+    if (!thing.is_there && thing.kind != ThingKind::route) return {Sign::absent, "does not exist"};
+    if (thing.state == Readiness::not_ready) return {Sign::down, "not ready"};
+    if (thing.state == Readiness::unknown) return {Sign::unknown, "not known"};
+    if (differences_.contains(thing.name)) return {Sign::differs, "differs from the file"};
+    if (edits_.contains(thing.name)) return {Sign::edited, "changed in the file"};
+    if (!thing.is_wanted) return {Sign::differs, "not in the file"};
+    return {Sign::ok, "ready"};
   }
 
   std::string render_layer(const Layer& layer) const {
@@ -96,15 +96,15 @@ class Picture {
     std::string boxes;
     std::string dots;
     std::size_t shown = 0;
-    for (const std::string_view kind : {"down", "unknown", "differs", "edited"}) {
+    for (const Sign sign : {Sign::down, Sign::unknown, Sign::differs, Sign::edited}) {
       for (const ThingOverview* thing : things) {
         const Look look = look_of(*thing);
-        if (look.kind != kind || shown == most_ill) continue;
+        if (look.sign != sign || shown == most_ill) continue;
         boxes += render_box(*thing, look);
         ++shown;
       }
     }
-    for (const ThingOverview* thing : things) dots += fmt::format("<i class={}></i>", look_of(*thing).kind);
+    for (const ThingOverview* thing : things) dots += fmt::format("<i class={}></i>", class_of(look_of(*thing).sign));
     return fmt::format(R"(<li class="crowd">{} in all<span class="dots" aria-hidden="true">{}</span></li>{})",
                        things.size(), dots, boxes);
   }
@@ -119,8 +119,8 @@ class Picture {
     for (const std::string& trouble : troubles_of(thing, look)) {
       inside += fmt::format("<strong>{}</strong>", html_text(trouble));
     }
-    return fmt::format(R"(<li class="box {}" title="{}">{}<div>{}</div></li>)", look.kind, html_text(thing.name),
-                       html_mark(look.kind, look.word), inside);
+    return fmt::format(R"(<li class="box {}" title="{}">{}<div>{}</div></li>)", class_of(look.sign),
+                       html_text(thing.name), html_mark(look.sign, look.word), inside);
   }
 
   static std::string facts_of(const ThingOverview& thing) {
@@ -133,11 +133,11 @@ class Picture {
   std::vector<std::string> troubles_of(const ThingOverview& thing, const Look& look) const {
     constexpr std::size_t most = 3;
     std::vector<std::string> all;
-    if (look.kind == "down" || look.kind == "unknown") all.push_back(thing.reason);
-    if (look.kind == "new" && overview_.life == Life::running) all.emplace_back("does not exist");
+    if (look.sign == Sign::down || look.sign == Sign::unknown) all.push_back(thing.reason);
+    if (look.sign == Sign::absent && overview_.life == Life::running) all.emplace_back("does not exist");
     const DifferencesByTarget& shown = differences_.contains(thing.name) ? differences_ : edits_;
     const auto found = shown.find(thing.name);
-    if (found == shown.end() || look.kind == "new" || look.kind == "asleep") return all;
+    if (found == shown.end() || look.sign == Sign::absent || look.sign == Sign::asleep) return all;
     for (const DriftedField* field : found->second) {
       const bool is_told = field->kind == ChangeKind::power;  // the node's reason already says "off"
       if (!is_told && all.size() < most) all.push_back(short_difference(*field));

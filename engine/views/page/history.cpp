@@ -15,14 +15,15 @@ std::string item_of(const PastRun& run) {
   if (run.seconds > 0) facts += fmt::format("{}took {}", facts.empty() ? "" : ", ", rough_duration(run.seconds));
   if (!run.commit.empty()) facts += fmt::format(" <code>{}</code>", html_text(short_id(run.commit)));
   return fmt::format("<li>{}<div>{}{}<small>{}</small></div></li>",
-                     html_mark(run.is_good ? "ok" : "down", run.is_good ? "done" : "failed"),
+                     html_mark(run.is_good ? Sign::ok : Sign::down, run.is_good ? "done" : "failed"),
                      run.command.empty() ? "" : fmt::format("<b>{}</b> ", html_text(run.command)),
                      html_text(run.result), facts);
 }
 
 std::string item_of(const PastTrouble& trouble) {
-  return fmt::format("<li>{}<div><b>{}</b><span>{}</span><small>{}, for {}</small></div></li>", html_mark("ok", "over"),
-                     html_text(trouble.thing), html_text(trouble.text), html_time(trouble.since_seconds),
+  return fmt::format("<li>{}<div><b>{}</b><span>{}</span><small>{}, for {}</small></div></li>",
+                     html_mark(Sign::ok, "over"), html_text(trouble.thing), html_text(trouble.text),
+                     html_time(trouble.since_seconds),
                      rough_duration(static_cast<double>(trouble.until_seconds - trouble.since_seconds)));
 }
 

@@ -1,5 +1,6 @@
 #include "engine/views/page/html.h"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cmath>
@@ -15,21 +16,22 @@
 namespace tbx {
 namespace {
 
-struct Sign {
-  std::string_view kind;
+struct Shape {
+  Sign sign;
+  std::string_view css_class;
   std::string_view path;  ///< within 16 x 16
 };
 
-constexpr std::array signs{Sign{"busy", "M5.5 3.8l6.5 4.2-6.5 4.2z"},
-                           Sign{"later", "M8 4.8V8l2.2 1.6M8 2.2a5.8 5.8 0 1 0 .01 0"},
-                           Sign{"ok", "M3.5 8.5l3 3 6-7"},
-                           Sign{"differs", "M3 6h10M3 10h10M10.5 2.5l-5 11"},
-                           Sign{"down", "M4 4l8 8M12 4l-8 8"},
-                           Sign{"unknown", "M5.5 6a2.5 2.5 0 1 1 3.4 2.3c-.6.3-.9.7-.9 1.4M8 12.4v.3"},
-                           Sign{"new", "M8 3v10M3 8h10"},
-                           Sign{"asleep", "M12.5 9.8A5.2 5.2 0 0 1 6.2 3.5a5 5 0 1 0 6.3 6.3z"},
-                           Sign{"refused", "M8 3v6M8 12.4v.3"},
-                           Sign{"edited", "M3 13l1-3.5L10.5 3l2.5 2.5L6.5 12z"}};
+constexpr std::array shapes{Shape{Sign::busy, "busy", "M5.5 3.8l6.5 4.2-6.5 4.2z"},
+                            Shape{Sign::later, "later", "M8 4.8V8l2.2 1.6M8 2.2a5.8 5.8 0 1 0 .01 0"},
+                            Shape{Sign::ok, "ok", "M3.5 8.5l3 3 6-7"},
+                            Shape{Sign::differs, "differs", "M3 6h10M3 10h10M10.5 2.5l-5 11"},
+                            Shape{Sign::down, "down", "M4 4l8 8M12 4l-8 8"},
+                            Shape{Sign::unknown, "unknown", "M5.5 6a2.5 2.5 0 1 1 3.4 2.3c-.6.3-.9.7-.9 1.4M8 12.4v.3"},
+                            Shape{Sign::absent, "new", "M8 3v10M3 8h10"},
+                            Shape{Sign::asleep, "asleep", "M12.5 9.8A5.2 5.2 0 0 1 6.2 3.5a5 5 0 1 0 6.3 6.3z"},
+                            Shape{Sign::refused, "refused", "M8 3v6M8 12.4v.3"},
+                            Shape{Sign::edited, "edited", "M3 13l1-3.5L10.5 3l2.5 2.5L6.5 12z"}};
 
 /// The code point that begins at `at`, which moves behind it. Pre: the text is valid UTF-8.
 std::uint32_t next_character(std::string_view text, std::size_t& at) {
@@ -60,15 +62,19 @@ std::string html_text(std::string_view text) {
   return out;
 }
 
-std::string html_mark(std::string_view kind, std::string_view word) {
+std::string_view class_of(Sign sign) { return std::ranges::find(shapes, sign, &Shape::sign)->css_class; }
+
+std::string html_mark(Sign sign, std::string_view word) {
   const std::string spoken = word.empty() ? "" : fmt::format(R"(<span class="spoken">{}: </span>)", html_text(word));
-  return fmt::format(R"(<svg class="mark {0}" aria-hidden="true"><use href="#mark-{0}"/></svg>{1})", kind, spoken);
+  return fmt::format(R"(<svg class="mark {0}" aria-hidden="true"><use href="#mark-{0}"/></svg>{1})", class_of(sign),
+                     spoken);
 }
 
 std::string html_marks() {
   std::string out = R"(<svg class="marks" aria-hidden="true">)";
-  for (const Sign& sign : signs) {
-    out += fmt::format(R"(<symbol id="mark-{}" viewBox="0 0 16 16"><path d="{}"/></symbol>)", sign.kind, sign.path);
+  for (const Shape& shape : shapes) {
+    out +=
+        fmt::format(R"(<symbol id="mark-{}" viewBox="0 0 16 16"><path d="{}"/></symbol>)", shape.css_class, shape.path);
   }
   return out + "</svg>\n";
 }

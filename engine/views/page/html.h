@@ -9,9 +9,14 @@ namespace tbx {
 /// Text of others, for an element's content or a value in quotes: never markup, and all beyond ASCII as references.
 std::string html_text(std::string_view text);
 
-/// A sign that differs in its shape, not by colour alone, and the word that a screen reader says. `kind`: one of
-/// those of html_marks().
-std::string html_mark(std::string_view kind, std::string_view word = {});
+/// The symbol that shows the state of a thing, a step or a whole page. Each has its own shape and colour.
+enum class Sign { busy, later, ok, differs, down, unknown, absent, asleep, refused, edited };
+
+/// The sign's class in the style sheet.
+std::string_view class_of(Sign sign);
+
+/// The sign as HTML. `word`: what a screen reader says instead.
+std::string html_mark(Sign sign, std::string_view word = {});
 
 /// The shapes of all signs, once for the page.
 std::string html_marks();

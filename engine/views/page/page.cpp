@@ -34,16 +34,16 @@ class Page {
         timeline_(timeline_of(input.plan, 0, input.times)) {}
 
   std::string render() const {
-    const std::string_view kind = state();
+    const Sign sign = state();
     const std::string aside = render_refused() + render_unknown() + render_differences() + render_accepted() +
                               render_history(input_.runs, input_.troubles);
     return framed_page(
         {.title = headline(),
-         .kind = kind,
+         .sign = sign,
          .header = render_top(),
          .contents = fmt::format("{}<section class=\"cluster\" aria-label=\"The cluster\">\n{}</section>\n"
                                  "{}{}",
-                                 render_verdict(kind), cluster_picture(overview_, input_.drift),
+                                 render_verdict(sign), cluster_picture(overview_, input_.drift),
                                  aside.empty() ? "" : "<aside>\n" + aside + "</aside>\n", render_plan()),
          .is_wide = aside.empty(),
          .renews_itself = input_.renews_itself});
@@ -58,21 +58,21 @@ class Page {
   }
 
   /// By it the sign and its colour are chosen, on the page and on its tab.
-  std::string_view state() const {
-    if (overview_.life == Life::absent) return "new";
-    if (overview_.life == Life::asleep) return "asleep";
-    if (overview_.life == Life::unknown) return "unknown";
-    if (overview_.is_down || any_not_ready(true)) return "down";  // what does not exist may just be new in the file
-    if (input_.drift.has_changed_cluster()) return "differs";
-    if (!edits_.empty() || !input_.drift.refused.empty()) return "edited";
-    return plan_.complete() ? "ok" : "unknown";
+  Sign state() const {
+    if (overview_.life == Life::absent) return Sign::absent;
+    if (overview_.life == Life::asleep) return Sign::asleep;
+    if (overview_.life == Life::unknown) return Sign::unknown;
+    if (overview_.is_down || any_not_ready(true)) return Sign::down;  // what does not exist may just be new in the file
+    if (input_.drift.has_changed_cluster()) return Sign::differs;
+    if (!edits_.empty() || !input_.drift.refused.empty()) return Sign::edited;
+    return plan_.complete() ? Sign::ok : Sign::unknown;
   }
 
   std::string headline() const {
-    const std::string_view kind = state();
-    if (kind == "ok") return overview_.sentence + " It matches its file.";
-    if (kind == "edited") return overview_.sentence + " The cluster file was edited since the last apply.";
-    if (kind != "differs") return overview_.sentence;
+    const Sign sign = state();
+    if (sign == Sign::ok) return overview_.sentence + " It matches its file.";
+    if (sign == Sign::edited) return overview_.sentence + " The cluster file was edited since the last apply.";
+    if (sign != Sign::differs) return overview_.sentence;
     const std::size_t things = differences_.size();
     return things == 0 || any_not_ready(false)
                ? overview_.sentence
@@ -111,9 +111,9 @@ class Page {
     return items.empty() ? "" : fmt::format("<ul>{}</ul>", items);
   }
 
-  std::string render_verdict(std::string_view kind) const {
-    return fmt::format("<section class=\"verdict {}\">{}<div><h1>{}</h1><p>{}</p>{}</div></section>\n", kind,
-                       html_mark(kind), html_text(headline()), lead(), render_notices());
+  std::string render_verdict(Sign sign) const {
+    return fmt::format("<section class=\"verdict {}\">{}<div><h1>{}</h1><p>{}</p>{}</div></section>\n", class_of(sign),
+                       html_mark(sign), html_text(headline()), lead(), render_notices());
   }
 
   static std::string render_list(std::string_view title, std::string_view items, std::string_view kind = "") {
@@ -125,7 +125,7 @@ class Page {
   std::string render_refused() const {
     std::string items;
     for (const Refused& refused : plan_.refused) {
-      items += fmt::format("<li>{}<div><b>{}</b><small>{} ({})</small></div></li>", html_mark("refused"),
+      items += fmt::format("<li>{}<div><b>{}</b><small>{} ({})</small></div></li>", html_mark(Sign::refused),
                            html_text(describe(refused.op)), html_text(refused.reason), html_text(refused.rule));
     }
     return render_list("A safety rule refuses", items);
@@ -134,7 +134,7 @@ class Page {
   std::string render_unknown() const {
     std::string items;
     for (const Unknown& unknown : plan_.unknown) {
-      items += fmt::format("<li>{}<div><b>{}</b><small>{}</small></div></li>", html_mark("unknown"),
+      items += fmt::format("<li>{}<div><b>{}</b><small>{}</small></div></li>", html_mark(Sign::unknown),
                            html_text(display_name(unknown.system)), html_text(unknown.reason));
     }
     return render_list("Could not be checked", items);
@@ -152,14 +152,14 @@ class Page {
     return lines;
   }
 
-  static std::string difference_items(const DifferencesByTarget& all, std::string_view mark) {
+  static std::string difference_items(const DifferencesByTarget& all, Sign sign) {
     std::string items;
     std::size_t shown = 0;
     for (const auto& [target, fields] : all) {
       if (shown++ == most) break;
       const std::int64_t since = fields.front()->since_seconds;
       items +=
-          fmt::format("<li>{}<div><b>{}</b>{}{}</div></li>", html_mark(mark), html_text(target), field_lines(fields),
+          fmt::format("<li>{}<div><b>{}</b>{}{}</div></li>", html_mark(sign), html_text(target), field_lines(fields),
                       since == 0 ? "" : fmt::format("<small>since {}</small>", html_time(since)));
     }
     if (all.size() > most) items += fmt::format("<li><div>and {} more</div></li>", all.size() - most);
@@ -168,8 +168,8 @@ class Page {
 
   std::string render_differences() const {
     if (overview_.life == Life::absent) return "";
-    return render_list("What differs", difference_items(differences_, "differs")) +
-           render_list("Changes in the cluster file", difference_items(edits_, "edited"), "edits");
+    return render_list("What differs", difference_items(differences_, Sign::differs)) +
+           render_list("Changes in the cluster file", difference_items(edits_, Sign::edited), "edits");
   }
 
   std::string render_accepted() const {
@@ -177,8 +177,8 @@ class Page {
     for (const AcceptedDifference& accepted : input_.drift.accepted) {
       const auto& [field, from, to] = accepted.change;
       items += fmt::format("<li>{}<div><b>{}</b><span>{} {}, and its chart says {}</span><small>{}</small></div></li>",
-                           html_mark("ok"), html_text(accepted.target), html_text(field), html_text(value_text(from)),
-                           html_text(value_text(to)), html_text(reason_text(accepted)));
+                           html_mark(Sign::ok), html_text(accepted.target), html_text(field),
+                           html_text(value_text(from)), html_text(value_text(to)), html_text(reason_text(accepted)));
     }
     return render_list("Accepted by the file", items);
   }

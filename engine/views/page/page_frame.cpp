@@ -9,18 +9,18 @@ namespace tbx {
 namespace {
 
 /// Of the mark on the browser's tab.
-std::string_view colour_of(std::string_view kind) {
-  if (kind == "ok") return "1a7f52";
-  if (kind == "new" || kind == "edited" || kind == "busy") return "1f6fb5";
-  if (kind == "differs") return "a85b00";
-  return kind == "down" ? "b3261e" : "5d6b66";
+std::string_view colour_of(Sign sign) {
+  if (sign == Sign::ok) return "1a7f52";
+  if (sign == Sign::absent || sign == Sign::edited || sign == Sign::busy) return "1f6fb5";
+  if (sign == Sign::differs) return "a85b00";
+  return sign == Sign::down ? "b3261e" : "5d6b66";
 }
 
-std::string icon(std::string_view kind) {
+std::string icon(Sign sign) {
   return fmt::format(
       "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Ccircle "
       "cx='8' cy='8' r='7' fill='%23{}'/%3E%3C/svg%3E",
-      colour_of(kind));
+      colour_of(sign));
 }
 
 /// With JavaScript a page takes over what is new, and stays where it was scrolled to. Without, the browser loads it
@@ -41,8 +41,8 @@ std::string framed_page(const PageFrame& frame) {
       "<style>\n{}</style>\n</head>\n<body class=\"{}\">\n{}<header>{}</header>\n<main class=\"{}\">\n{}</main>\n"
       "<footer>{}</footer>\n<script>{}</script>\n</body>\n</html>\n",
       renews ? " data-renews" : "", renews ? "connect-src 'self'; " : "", script_digest(script),
-      renews ? reload : std::string_view(), html_text(frame.title), icon(frame.kind), embedded_page_part("page.css"),
-      frame.kind, html_marks(), frame.header, frame.is_wide ? "wide" : "", frame.contents,
+      renews ? reload : std::string_view(), html_text(frame.title), icon(frame.sign), embedded_page_part("page.css"),
+      class_of(frame.sign), html_marks(), frame.header, frame.is_wide ? "wide" : "", frame.contents,
       renews ? "Made by tbx watch. This page refreshes itself after each check."
              : "Made by tbx. This page makes no network requests.",
       script);

@@ -2,13 +2,14 @@
 #pragma once
 
 #include <string>
-#include <string_view>
+
+#include "engine/views/page/html.h"
 
 namespace tbx {
 
 struct PageFrame {
   std::string title;           ///< also on the browser's tab
-  std::string_view kind;       ///< a sign of html_marks(): its colour is that of the page
+  Sign sign = Sign::unknown;   ///< gives the page and its tab their colour
   std::string header;          ///< HTML, as all below
   std::string contents;        ///< the sections
   bool is_wide = true;         ///< nothing stands beside the others

@@ -163,19 +163,19 @@ class RunChart {
 StepLook look_of(StepState state) {
   switch (state) {
     case StepState::waiting:
-      return {"later", "to come"};
+      return {Sign::later, "to come"};
     case StepState::running:
-      return {"busy", "at work"};
+      return {Sign::busy, "at work"};
     case StepState::done:
-      return {"ok", "done"};
+      return {Sign::ok, "done"};
     case StepState::failed:
-      return {"down", "failed"};
+      return {Sign::down, "failed"};
     case StepState::refused:
-      return {"refused", "refused"};
+      return {Sign::refused, "refused"};
     case StepState::skipped:
       break;
   }
-  return {"later", "left out"};
+  return {Sign::later, "left out"};
 }
 
 std::string run_chart(const RunRecord& run, double now_seconds) { return RunChart(run, now_seconds).render(); }

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "engine/run/run_record.h"
+#include "engine/views/page/html.h"
 
 namespace tbx {
 
@@ -11,9 +12,9 @@ namespace tbx {
 /// steps, and those to come have their times from foresee().
 std::string run_chart(const RunRecord& run, double now_seconds);
 
-/// The sign of html_marks() for a step in this state, and its word.
+/// How a step in some state is shown: its sign, and the word for a screen reader.
 struct StepLook {
-  std::string_view sign;
+  Sign sign;
   std::string_view word;
 };
 StepLook look_of(StepState state);

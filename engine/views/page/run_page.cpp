@@ -33,7 +33,7 @@ class RunPage {
     const bool is_wide = !view_.is_under_way && aside.empty();
     return framed_page(
         {.title = headline(),
-         .kind = state(),
+         .sign = state(),
          .header = fmt::format("<p><b>{}</b></p><p>Began at {}</p>", html_text(run_.cluster), html_time(run_.began_at)),
          .contents = fmt::format("{}<section class=\"cluster\"><h2>Step by step</h2>\n{}<p class=\"tip\">Click a row "
                                  "to see its steps.</p></section>\n{}",
@@ -44,9 +44,9 @@ class RunPage {
   }
 
  private:
-  std::string_view state() const {
-    if (view_.is_under_way) return run_.count(StepState::failed) > 0 ? "differs" : "busy";
-    return run_.end && run_.end->exit_code == ExitCode::done ? "ok" : "down";
+  Sign state() const {
+    if (view_.is_under_way) return run_.count(StepState::failed) > 0 ? Sign::differs : Sign::busy;
+    return run_.end && run_.end->exit_code == ExitCode::done ? Sign::ok : Sign::down;
   }
 
   std::string headline() const {
@@ -85,7 +85,7 @@ class RunPage {
     return fmt::format(
         "<section class=\"verdict {}\">{}<div><h1>{}</h1><p>{}</p><span class=\"far\" aria-hidden=\"true\"><i "
         "style=\"width:{:.1f}%\"></i></span></div></section>\n",
-        state(), html_mark(state()), html_text(headline()), lead(), share);
+        class_of(state()), html_mark(state()), html_text(headline()), lead(), share);
   }
 
   std::string render_list(std::string_view title, std::initializer_list<StepState> states) const {
