@@ -24,11 +24,10 @@ JudgedLook judge(WatchState state, const JudgeInput& input, const WatchTime& tim
   const Observed found = without_machine_paths(input.found);
   ClusterSpec counts = without_machine_paths(input.wanted);  // what the cluster is measured by
   AppliedSpec newest = applied_spec(input.wanted, input.version);
-  JudgedLook judged;
-  auto& [plan, drift] = judged.compared;
-  plan = make_plan(counts, found);
   std::optional<ClusterSpec> before = applied_before(state.applied, newest, time);
-  drift = before ? drift_of(plan, make_plan(*before, found)) : drift_of(plan);
+  JudgedLook judged;
+  judged.compared = compared_plan(counts, before, [&](const ClusterSpec& spec) { return make_plan(spec, found); });
+  const auto& [plan, drift] = judged.compared;
   judged.changes = waiting_changes(plan, drift);
   judged.changes.version = input.version;
   const bool is_applied = judged.changes.things.empty() && judged.changes.is_known;

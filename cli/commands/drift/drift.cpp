@@ -89,10 +89,7 @@ Result<Drift> drift_between(const Compared& compared, const DriftArguments& argu
     name_folder_as_seen(plan, compared.folder);
     return plan;
   };
-  if (!arguments.ignores_edits) {
-    const Plan plan = plan_for(compared.wanted);
-    return compared.applied ? drift_of(plan, plan_for(*compared.applied)) : drift_of(plan);
-  }
+  if (!arguments.ignores_edits) return compared_plan(compared.wanted, compared.applied, plan_for).drift;
   if (compared.applied) return drift_of(plan_for(*compared.applied));
   if (!arguments.from.empty()) {
     return failure(ErrorKind::rejected,

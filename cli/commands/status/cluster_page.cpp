@@ -7,21 +7,13 @@
 #include "providers/support/process/clock.h"
 
 namespace tbx {
-namespace {
-
-ComparedPlan compare(const PageRequest& request, const ClusterSpec& wanted, const Observed& found) {
-  Plan plan = make_plan(wanted, found);
-  Drift drift =
-      request.applied ? drift_of(plan, make_plan(without_machine_paths(*request.applied), found)) : drift_of(plan);
-  return {std::move(plan), std::move(drift)};
-}
-
-}  // namespace
 
 std::string cluster_page(const PageRequest& request) {
   const Observed found = without_machine_paths(request.found);
   const ClusterSpec wanted = with_running_versions(without_machine_paths(request.wanted), found);
-  auto [plan, drift] = request.compared == nullptr ? compare(request, wanted, found) : *request.compared;
+  const auto plan_for = [&](const ClusterSpec& spec) { return make_plan(without_machine_paths(spec), found); };
+  auto [plan, drift] =
+      request.compared == nullptr ? compared_plan(wanted, request.applied, plan_for) : *request.compared;
   if (request.watched) add_since(*request.watched, drift);
   PageHistory history = request.is_of_now ? page_history(request.folder) : PageHistory();
   return page_of({.overview = overview_of(wanted, found, plan),

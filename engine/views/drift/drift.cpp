@@ -131,6 +131,13 @@ Drift drift_of(const Plan& plan, const Plan& applied) {
   return drift;
 }
 
+ComparedPlan compared_plan(const ClusterSpec& wanted, const std::optional<ClusterSpec>& applied,
+                           const std::function<Plan(const ClusterSpec&)>& plan_for) {
+  Plan plan = plan_for(wanted);
+  Drift drift = applied ? drift_of(plan, plan_for(*applied)) : drift_of(plan);
+  return {std::move(plan), std::move(drift)};
+}
+
 bool Drift::has_changed_cluster() const {
   return refused.size() > refused_edits.size() || !std::ranges::all_of(fields, &DriftedField::is_waiting);
 }

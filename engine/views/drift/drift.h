@@ -1,6 +1,7 @@
 // How the cluster differs from the file, field by field, with the ID of the action that fixes each difference.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -62,6 +63,11 @@ Drift drift_of(const Plan& plan);
 /// for yet another value by now; what only the file asks for waits. `applied`: the plan for the file as it was applied
 /// last, from the same facts. All that shows or counts drift goes by this.
 Drift drift_of(const Plan& plan, const Plan& applied);
+
+/// Plans for the file and for the last applied file, and compares the two plans. `applied`: empty if it is not known;
+/// then every difference is drift. `plan_for` must make both plans from the same facts.
+ComparedPlan compared_plan(const ClusterSpec& wanted, const std::optional<ClusterSpec>& applied,
+                           const std::function<Plan(const ClusterSpec&)>& plan_for);
 
 /// Nodes that differ in the same way share their lines.
 std::string drift_to_text(const Drift& drift, const TextStyle& style);
