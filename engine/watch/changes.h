@@ -16,13 +16,13 @@ struct WaitingChanges {
   std::string version = {};               ///< the commit, or the digest of the file
   std::string title = {};                 ///< "commit 1a2b3c4d", "the edited file"
   std::string command = {};               ///< by which a person applies it
-  std::vector<MessageThing> things = {};  ///< that it changes; empty: it is applied
+  std::vector<MessageThing> things = {};  ///< the things that this version changes; empty: it is applied
   bool is_known = true;                   ///< all systems answered, so that the plan is whole
   bool is_refused = false;                ///< a safety rule refuses a step
-  Impact impact = Impact::none;           ///< of the whole plan, with what it mends besides
+  Impact impact = Impact::none;           ///< the impact of the whole plan, including its repairs of drift
 };
 
-/// `plan`: for the file as it is now; `drift`: of the same plan.
+/// `plan`: for the current file. `drift`: the drift of that plan.
 WaitingChanges waiting_changes(const Plan& plan, const Drift& drift);
 
 enum class ChangeStep { leave, apply };
@@ -32,21 +32,21 @@ struct LocalTime {
   int minute_of_day = 0;         ///< on this computer's clock
 };
 
-/// Tells once of each version that it waits for a person, that it was applied, or that it could not be. A failed one is
-/// tried again after 15 minutes and after an hour.
+/// Decides whether to apply the newest version now. Sends one message for each version that waits for a person, was
+/// applied, or failed. A failed version is tried again after 15 minutes and after an hour.
 ChangeStep next_step(WatchState& state, const WaitingChanges& changes, const Limits& limits, const LocalTime& time);
 
-/// To be written before an apply begins: one that is cut off counts, too.
+/// Counts an attempt. Save the state before the apply begins, so that an interrupted apply counts, too.
 void note_attempt(WatchState& state, const LocalTime& time);
 
-/// Whether what differs from the file is brought back unasked: after it was told, within the limits, and three times a
-/// day at most, since something else may set it again and again. Addresses are not told, and brought back all the same.
+/// Decides whether to repair drift unasked: only after it was reported, within the limits, and at most three times a
+/// day, because another program may keep causing it. Changed addresses are repaired without being reported.
 ChangeStep next_mending(const WatchState& state, const Plan& plan, const Limits& limits, const LocalTime& time);
 void note_mending(WatchState& state, const LocalTime& time);
 
 /// `wanted`: completed, its secrets masked.
 AppliedSpec applied_spec(const ClusterSpec& wanted, std::string version);
-/// malformed_answer where another tbx wrote it.
+/// Reads the stored spec. malformed_answer: another version of tbx wrote it.
 Result<ClusterSpec> spec_of(const AppliedSpec& applied);
 
 }  // namespace tbx

@@ -8,7 +8,7 @@
 namespace tbx {
 namespace {
 
-/// The file as it was applied last, where that was another one.
+/// The last applied file, if it differs from the current one.
 std::optional<ClusterSpec> applied_before(const AppliedSpec& applied, const AppliedSpec& newest,
                                           const WatchTime& time) {
   if (applied.spec.empty() || applied.spec == newest.spec) return {};

@@ -1,4 +1,4 @@
-// From the facts of a look to what is news, what waits, and whether it may be changed. Pure.
+// Turns the facts of one check into news, waiting changes, and whether the watch may apply. Pure.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ namespace tbx {
 struct JudgeInput {
   ClusterSpec wanted;  ///< the file as it counts now, masked
   const Observed& found;
-  std::string version;    ///< of the file
+  std::string version;    ///< the file's commit or digest
   std::string arguments;  ///< by which every command finds the same cluster
   bool is_busy = false;   ///< somebody changes the cluster
   bool saw_live_objects = true;
@@ -22,8 +22,9 @@ struct JudgeInput {
 struct JudgedLook {
   WatchState state = {};
   WaitingChanges changes = {};  ///< without its title
-  bool may_change = false;      ///< the cluster is there, awake, and nobody else's just now
-  /// For the file, from the same facts: whoever shows the look needs no other. It names no path of this computer.
+  bool may_change = false;      ///< the cluster exists, runs, and nobody else is changing it
+  /// The plan and drift for the file, so that the page and the metrics need not plan again. It names no path of this
+  /// computer.
   ComparedPlan compared = {};
 };
 

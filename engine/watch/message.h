@@ -44,7 +44,7 @@ struct Message {
   std::string cluster = {};
   std::string title = {};                 ///< one sentence: "ha: ha-worker-02 differs"
   std::vector<MessageThing> things = {};  ///< at most ten
-  int more_things = 0;                    ///< that are not listed
+  int more_things = 0;                    ///< how many things are not listed
   std::string command = {};               ///< what to run; empty: nothing is to be done
   bool operator==(const Message&) const = default;
 };

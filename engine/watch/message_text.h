@@ -14,7 +14,7 @@ using Escape = std::string (*)(std::string_view);
 
 inline std::string unescaped(std::string_view text) { return std::string(text); }
 
-/// On one line, escaped, at most `limit` bytes. A longer text ends with an ellipsis.
+/// Returns the text on one line, escaped, in at most `limit` bytes. A longer text ends with an ellipsis.
 std::string fitted(std::string_view text, std::size_t limit, Escape escape);
 
 /// "ha-worker-02: 4 CPUs, should be 2", a line for each thing, and how many more there are; `limit` bytes at most.

@@ -45,7 +45,7 @@ std::string series(const Labels& labels, double value, std::int64_t now_millisec
   return out;
 }
 
-/// What stands before `mark`; `rest` goes on behind it.
+/// Returns the text before `mark`, and moves `rest` behind the mark.
 std::string_view take_until(std::string_view& rest, std::string_view mark) {
   const std::size_t end = rest.find(mark);
   TBX_ASSERT(end != std::string_view::npos, "a metric is not written as metrics_text() does it");
@@ -68,7 +68,7 @@ std::string series_of_line(std::string_view line, std::int64_t now_milliseconds)
   return series(labels, value, now_milliseconds);
 }
 
-/// Snappy takes text as it is, too: the few KB need no compression.
+/// Wraps the bytes in Snappy's format without compressing them: they are only a few KB.
 std::string in_snappy(std::string_view text) {
   constexpr char literal_with_four_bytes_of_length = '\xFC';
   std::string out;

@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Dates each field whose thing the last look of the watch has shown to differ; never what waits in the file.
+/// Sets `since_seconds` of each field whose thing differed in the watch's last check. Edits of the file get no date.
 void add_since(const WatchState& state, Drift& drift);
 
 }  // namespace tbx

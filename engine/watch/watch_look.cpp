@@ -10,7 +10,7 @@
 namespace tbx {
 namespace {
 
-constexpr std::size_t most_fields = 3;        // of one thing in a message
+constexpr std::size_t most_fields = 3;        // fields shown for one thing in a message
 constexpr std::size_t longest_trouble = 300;  // columns
 constexpr std::size_t longest_value = 40;     // columns
 
@@ -39,7 +39,7 @@ void append_sentence(Trouble& trouble, const std::string& sentence) {
   trouble.text = shortened(trouble.text.empty() ? sentence : trouble.text + "; " + sentence, longest_trouble, plain);
 }
 
-/// What the file has asked for since the last apply waits, and is no trouble.
+/// Adds the drift as troubles. Edits of the file since the last apply are not troubles.
 void add_drift(Troubles& troubles, const Plan& plan, const Drift& drift) {
   std::map<std::string, OpTraits> traits;
   for (const Action& action : plan.actions) traits.emplace(id_of(action), traits_of(action.op));
@@ -86,8 +86,8 @@ bool is_node_not_ready(const ThingOverview& thing) {
   return thing.kind == ThingKind::node && thing.is_wanted && thing.state == Readiness::not_ready;
 }
 
-/// The host knows where all others answer. A node that is off does not answer, and with a control plane goes its API,
-/// through which Helm asks.
+/// Whether another known problem explains why a system is silent. tbx gets all addresses from the host. A node that is
+/// off does not answer, and a control plane takes its API down with it, which Helm needs.
 bool is_explained(System system, const Overview& overview, const Observed& found) {
   if (system == System::hyperv) return false;
   if (found.host.presence == Presence::unknown) return true;

@@ -12,7 +12,7 @@
 
 namespace tbx {
 
-/// How bad it is, mildest first: only what grows worse is told again.
+/// How bad a trouble is, mildest first. A trouble is reported again only if it gets worse.
 enum class Gravity { differs, not_ready, missing, refused };
 BOOST_DESCRIBE_ENUM(Gravity, differs, not_ready, missing, refused)
 
@@ -21,7 +21,7 @@ struct Trouble {
   std::string thing = {};  ///< "ha-worker-02", "traefik"
   std::string text = {};   ///< "cpus is 4, should be 2"
   Gravity gravity = Gravity::differs;
-  std::vector<System> systems = {};  ///< whose facts show it, sorted
+  std::vector<System> systems = {};  ///< the systems whose facts show the trouble, sorted
   bool is_address = false;  ///< only addresses differ, as after each restart of the host: it is shown, and not told
   bool is_mended_by_apply = true;
   bool operator==(const Trouble&) const = default;
@@ -31,7 +31,7 @@ struct Trouble {
 struct SilentSystem {
   System system = System::hyperv;
   std::string reason = {};
-  bool is_explained = false;  ///< by a node that is not well, which is told itself
+  bool is_explained = false;  ///< another problem, which is reported itself, explains the silence
   bool operator==(const SilentSystem&) const = default;
 };
 
@@ -43,24 +43,24 @@ struct WatchLook {
   bool is_busy = false;                    ///< somebody changes the cluster just now
   bool are_nodes_ready = true;
   std::vector<Trouble> troubles = {};
-  std::vector<std::string> unseen = {};  ///< things of which nobody can tell whether they are well
+  std::vector<std::string> unseen = {};  ///< things whose health is not known
   std::vector<SilentSystem> silent = {};
 };
 
-/// Under which name the watch knows what differs: addresses of a cluster stand apart from all else that may be wrong
-/// with it as a whole.
+/// The name under which the watch tracks a difference. All addresses share one name, apart from the cluster's other
+/// differences.
 std::string thing_of(const DriftedField& field);
 
-/// What a look is judged by.
+/// The input of watch_look().
 struct LookedAt {
-  const Overview& overview;  ///< by what was last applied
+  const Overview& overview;  ///< measured against the last applied file
   const Plan& plan;          ///< for the file as it is now
-  const Drift& drift;        ///< of the same plan
+  const Drift& drift;        ///< the drift of `plan`
   const Observed& found;
   bool saw_live_objects = true;  ///< releases were compared with what lives
 };
 
-/// Whether somebody works on the cluster is the caller's to find out.
+/// Leaves `is_busy` and `arguments` for the caller to set.
 WatchLook watch_look(const LookedAt& at);
 
 }  // namespace tbx

@@ -31,7 +31,7 @@ bool is_settling(WatchState& state, const WatchLook& look, const WatchTime& time
   state.looked_seconds = time.now_seconds;
   if (was_away || look.is_asleep || look.is_busy) {
     state.settling_seconds = time.now_seconds;
-    // How long a system was silent counts only while somebody listened. What was told of it stays told.
+    // Time during a pause does not count as silence. A silence that was already reported stays.
     std::erase_if(state.silences, [](const Silence& silence) { return !silence.is_told; });
   }
   if (look.is_asleep || look.is_busy) return true;
@@ -63,7 +63,7 @@ void see(LastingTrouble& finding, const Trouble& trouble, News& news) {
   }
 }
 
-/// Not seen is not gone: without the systems that showed it, or the host, nobody knows.
+/// Whether this check could have seen the finding: the host and the systems that showed it must answer.
 bool can_be_seen(const LastingTrouble& finding, const WatchLook& look) {
   return std::ranges::find(look.unseen, finding.thing) == look.unseen.end() &&
          std::ranges::none_of(look.silent, [&](const SilentSystem& silent) {
@@ -72,13 +72,13 @@ bool can_be_seen(const LastingTrouble& finding, const WatchLook& look) {
          });
 }
 
-/// Whether the finding is over.
+/// Counts a check that did not show the finding. True if the finding is over.
 bool miss(LastingTrouble& finding, News& news) {
   finding.looks = std::min(finding.looks, 0) - 1;
   finding.worse_looks = 0;
   if (!finding.is_open) return true;
   if (-finding.looks < looks_to_close) return false;
-  // It may be healthy again, or gone from the file.
+  // The thing may be healthy again, or gone from the file.
   news.closed.push_back({finding.thing, "no longer needs your attention"});
   return true;
 }
@@ -108,7 +108,7 @@ void judge_silences(WatchState& state, const WatchLook& look, const WatchTime& t
       silence = std::prev(state.silences.end());
     }
     silence->answers = 0;
-    // What explains it was told. Once that is over, the system has an hour to answer.
+    // The cause of the silence was reported. Once the cause is over, the system has an hour to answer.
     if (silent.is_explained && !silence->is_told) silence->since_seconds = time.now_seconds;
     const bool is_long = time.now_seconds - silence->since_seconds >= silence_to_tell_seconds;
     if (silence->is_told || !is_long) continue;
@@ -161,7 +161,7 @@ MessageKind kind_of(const News& news) {
   return news.closed.empty() ? MessageKind::silent : MessageKind::drift_closed;
 }
 
-/// What one look found is one message.
+/// Sends all news of one check as one message.
 void tell_news(WatchState& state, const News& news, const WatchLook& look, const WatchTime& time) {
   Message message;
   message.kind = kind_of(news);

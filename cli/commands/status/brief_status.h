@@ -7,13 +7,12 @@
 
 namespace tbx {
 
-/// For a cluster that is well, three lines: how it is, what each node costs, where its kubeconfig is and what to do
-/// next. For one that sleeps, how to start it. Empty if there is more to say, as status_text() does. `kubeconfig`: its
-/// path, as shown to people.
+/// Three lines for a healthy cluster: its state, what each node costs, and its kubeconfig with the next command. For a
+/// stopped cluster, the command that starts it. Empty if status_text() has more to say. `kubeconfig`: the path to show.
 std::string brief_status(const ClusterSpec& wanted, const Observed& found, const Plan& plan,
                          const StatusOptions& options, const std::string& kubeconfig);
 
-/// What is not well, at most as many lines as fit any terminal: for `tbx status --watch`.
+/// Lists the things that need attention, in few enough lines for any terminal. For `tbx status --watch`.
 std::string troubles_in_brief(const ClusterSpec& wanted, const Observed& found, const Plan& plan,
                               const StatusOptions& options);
 

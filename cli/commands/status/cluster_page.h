@@ -17,11 +17,12 @@ struct PageRequest {
   std::string arguments;                    ///< by which every command finds the same cluster
   bool is_of_now = true;                    ///< false: the facts come from a snapshot
   std::optional<ClusterSpec> applied = {};  ///< the file as it was applied last, masked; empty if that is not known
-  std::optional<WatchState> watched = {};   ///< tells since when things differ; empty if nobody watches the cluster
+  std::optional<WatchState> watched = {};   ///< the watch's state, which dates the differences; empty if no watch runs
   bool renews_itself = false;               ///< `tbx watch` serves it
-  std::filesystem::path folder = {};        ///< of the cluster's files, for its history; empty: there is none
+  std::filesystem::path folder = {};        ///< the cluster's folder, which holds the history; empty: show none
   HostTimes times = {};
-  /// Where the cluster was compared already, from facts without paths of this computer: the page then needs no plan.
+  /// A comparison that the caller has made already, from facts without paths of this computer. Null: the page makes its
+  /// own.
   const ComparedPlan* compared = nullptr;
 };
 

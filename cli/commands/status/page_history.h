@@ -11,10 +11,10 @@ namespace tbx {
 
 struct PageHistory {
   std::vector<PastRun> runs = {};          ///< newest first
-  std::vector<PastTrouble> troubles = {};  ///< likewise
+  std::vector<PastTrouble> troubles = {};  ///< newest first
 };
 
-/// `folder`: of the cluster's files; empty: there is no history.
+/// `folder`: the cluster's folder. If it is empty, so is the history.
 PageHistory page_history(const std::filesystem::path& folder);
 
 }  // namespace tbx

@@ -41,7 +41,7 @@ ExitCode failed_by(const Streams& streams, const Error& error) {
   return ExitCode::failed;
 }
 
-/// Nobody sees later what the watch says of a wrong folder.
+/// Checks the Git checkout at install time, because nobody would see the error of a watch in the background.
 Status check_checkout(const WatchArguments& arguments) {
   if (arguments.branch.empty() && !arguments.pushes) return {};
   LocalTools tools;
@@ -49,7 +49,8 @@ Status check_checkout(const WatchArguments& arguments) {
   return git ? Status() : tl::unexpected(git.error());
 }
 
-/// Whoever changes the cluster just now must not be ended in the middle. Nobody, where that can't be told.
+/// Names the process that is changing the cluster now, which must not be ended halfway. Empty if there is none, or if
+/// tbx can't tell.
 std::string worker_on(const WatchArguments& arguments, const std::string& cluster) {
   const LoadedSpec loaded = load_cluster_file(path_from_text(arguments.spec), load_options(NeededSecrets::none));
   if (!loaded.spec) return {};
@@ -76,7 +77,7 @@ Result<bool> remove_installed(const WatchArguments& arguments, const std::string
   return remove_task(cluster, powershell);
 }
 
-/// What was written, and where.
+/// The installed task or unit: its text and its place.
 struct Written {
   std::string text;
   std::string place;

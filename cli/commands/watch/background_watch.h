@@ -13,10 +13,10 @@ namespace tbx {
 /// The words after `tbx` that start the same watch from any folder.
 std::vector<std::string> watch_words(const WatchArguments& arguments);
 
-/// Takes the place of the one that was installed for this cluster before. Prints what it wrote.
+/// Installs the watch, in place of an earlier one for this cluster. Prints the task or unit that it wrote.
 ExitCode install_watch(const WatchArguments& arguments, const Streams& streams);
 
-/// Ends the watch, too.
+/// Removes the task or unit, and ends the running watch.
 ExitCode uninstall_watch(const WatchArguments& arguments, const Streams& streams);
 
 }  // namespace tbx

@@ -29,7 +29,7 @@ ReadFile only_within(const fs::path& folder, ReadFile read) {
   };
 }
 
-/// Helm takes them from the commit, too, and not from the folder where somebody works.
+/// Points local charts to the commit's files, so that Helm does not read the working folder.
 void place_charts(const fs::path& files, const fs::path& file, LoadedSpec& loaded) {
   for (AddonSpec& addon : loaded.spec->addons) {
     if (!is_local_chart(addon)) continue;
@@ -53,7 +53,7 @@ LoadedSpec load_commit_file(const fs::path& files, const std::string& name, cons
   LoadOptions options = load_options(needed);
   options.keeper = &keeper;
   options.read_variable = [usual = options.read_variable, variables](const std::string& asked) {
-    // Before a variable tbx asks whether this command needs the values of its kind.
+    // Before the loader reads a variable, it asks whether this command needs values of that kind.
     const bool is_kind = asked == "!env" || asked == "!file" || asked == "sops";
     return is_kind || std::ranges::count(variables, asked) > 0 ? usual(asked) : std::nullopt;
   };

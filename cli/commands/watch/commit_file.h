@@ -18,10 +18,10 @@ LoadedSpec load_commit_file(const std::filesystem::path& files, const std::strin
                             const std::vector<std::string>& variables, NeededSecrets needed,
                             const SecretKeeper& keeper);
 
-/// metadata.name, also of a file with mistakes elsewhere.
+/// Returns metadata.name, even if the file has mistakes elsewhere.
 std::optional<std::string> cluster_name_in(const std::string& text);
 
-/// The same of the file `spec`. Empty: there is none, and the user was told why.
+/// Reads metadata.name from the file `spec`. Empty if it has none; the user was then told why.
 std::optional<std::string> read_cluster_name(const std::string& spec, const Streams& streams);
 
 }  // namespace tbx

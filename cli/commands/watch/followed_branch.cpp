@@ -79,7 +79,7 @@ LoadedSpec FollowedBranch::load(const std::string& commit, const WatchArguments&
   const fs::path files = folder_ / commit;
   std::error_code error;
   if (!fs::is_directory(files, error)) {
-    // Under its own name only when all of it is there.
+    // The folder gets the commit's name only after all files are written.
     const fs::path draft = folder_ / "new";
     if (const Status written = git_.write_files(commit, draft); !written) {
       return only_problem(git_.file(), written.error().message);

@@ -16,20 +16,21 @@ namespace tbx {
 
 /// The cluster file as it counts now.
 struct WantedFile {
-  std::unique_ptr<SecretKeeper> secrets = std::make_unique<SecretKeeper>();  ///< of all files that were read for it
-  LoadedSpec loaded = {};                                                    ///< `spec` is there
-  std::string version = {};                                                  ///< the commit, or the digest of the file
+  /// Holds the secrets of all files that were read.
+  std::unique_ptr<SecretKeeper> secrets = std::make_unique<SecretKeeper>();
+  LoadedSpec loaded = {};      ///< its `spec` is never empty
+  std::string version = {};    ///< the commit, or the digest of the file
   std::string title = {};      ///< "commit 1a2b3c4d (cert-manager 1.22.0)"
   bool may_be_applied = true;  ///< false: the file can't be used now, and this is what was last applied
 };
 
 class FollowedBranch {
  public:
-  /// `folder`: where the files of its commits are kept.
+  /// `folder`: where the files of the branch's commits are kept.
   FollowedBranch(GitBranch git, std::filesystem::path folder) : git_(std::move(git)), folder_(std::move(folder)) {}
 
-  /// Fetches. Notes in the state what has to be told: a file with mistakes, of another cluster or gone, a history that
-  /// was rewritten, a remote that has not answered for a day. Empty: no commit has a file that can be used.
+  /// Fetches the branch. Adds a message to the state if the file has mistakes, names another cluster or is gone, if the
+  /// history was rewritten, or if the remote has not answered for a day. Empty if no commit has a usable file.
   std::optional<WantedFile> newest(const WatchArguments& arguments, WatchState& state, const WatchTime& time) const;
 
  private:

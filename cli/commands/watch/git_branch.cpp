@@ -15,14 +15,14 @@ namespace fs = std::filesystem;
 constexpr double seconds_for_network = 120;
 constexpr double seconds_for_files = 120;
 
-/// Nobody is there to be asked, not even by a window.
+/// An environment in which Git never asks for a password, not even in a window.
 ToolEnvironment asks_nobody() {
   return {{"GIT_TERMINAL_PROMPT", "0"}, {"GCM_INTERACTIVE", "never"}, {"GIT_ASKPASS", ""}};
 }
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-/// Where the branch is kept in the checkout, apart from what the user fetches.
+/// The ref that holds tbx's copy of the branch, apart from the refs that the user fetches.
 std::string kept_as(const std::string& branch) { return "refs/tbx/" + branch; }
 
 }  // namespace
@@ -97,7 +97,7 @@ Status GitBranch::write_files(const std::string& commit, const fs::path& folder)
   if (error) {
     return failure(ErrorKind::rejected, fmt::format("{} can't be written: {}", text_from_path(whole), error.message()));
   }
-  // An index of its own: that of the checkout holds what somebody is about to commit.
+  // Use a separate index: the checkout's index holds what the user is about to commit.
   fs::path index = whole;
   index += ".index";
   fs::remove(index, error);

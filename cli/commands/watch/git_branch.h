@@ -14,22 +14,22 @@ namespace tbx {
 
 class GitBranch {
  public:
-  /// `spec_file` lies in a checkout with a remote. rejected: it does not.
+  /// Opens the checkout that holds `spec_file`. rejected: there is no checkout, or it has no remote.
   static Result<GitBranch> open(Tools& tools, const std::filesystem::path& spec_file, std::string branch);
 
   /// Where the cluster file lies in the repository, with slashes.
   const std::string& file() const { return file_; }
   const std::string& branch() const { return branch_; }
-  /// Of the remote, as Git calls it.
+  /// The name of the remote.
   const std::string& remote() const { return remote_; }
 
-  /// The newest commit of the branch. Asks nobody for a password: then it is an error.
+  /// Fetches the branch and returns its newest commit. Fails if Git would need to ask for a password.
   Result<std::string> fetch() const;
   /// The first line of a commit's message.
   std::string subject_of(const std::string& commit) const;
   /// Whether `later` was built on `earlier`. True where `earlier` is no longer known.
   bool is_after(const std::string& later, const std::string& earlier) const;
-  /// The file of a commit; HEAD is what is checked out. rejected: it has none.
+  /// The cluster file in a commit, which may be HEAD. rejected: the commit does not have the file.
   Result<std::string> text_of(const std::string& commit) const;
   /// Writes all files of the commit into `folder`, in place of what is there. Links become texts, so that they lead
   /// nowhere, and line ends stay as they are committed.
@@ -49,11 +49,11 @@ class GitBranch {
     double deadline_seconds = 30;
     ToolEffect effect = ToolEffect::looks;
   };
-  /// What it printed, without the last line break. An error says what Git said.
+  /// Runs Git and returns its output without the last line break. An error quotes Git's message.
   Result<std::string> git(Call call) const;
 
   Tools* tools_;
-  std::filesystem::path folder_;  ///< of the cluster file
+  std::filesystem::path folder_;  ///< the folder of the cluster file
   std::string branch_;
   std::string remote_;
   std::string file_;

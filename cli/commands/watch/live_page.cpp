@@ -33,7 +33,7 @@ void LivePage::show(std::string page) {
 
 std::string LivePage::page() {
   const auto text = read_file_from_disk(path_from_text(arguments_.spec));
-  // Somebody may be in the middle of an edit: then the name of before holds.
+  // Keep the earlier name if the file is unreadable: somebody may be editing it.
   if (const auto cluster = text ? cluster_name_in(*text) : std::nullopt) {
     folder_ = std::filesystem::absolute(cluster_folder(arguments_.spec, arguments_.sim, *cluster));
   }

@@ -1,5 +1,4 @@
-// What stands at the address of `tbx watch`, whenever somebody asks: the run that goes on just now, whoever began it,
-// else the cluster as of the last look.
+// The page that `tbx watch` serves: the current run, whoever started it, or else the cluster as of the last check.
 #pragma once
 
 #include <chrono>
@@ -13,20 +12,21 @@ namespace tbx {
 
 class LivePage {
  public:
-  /// `arguments` outlive it.
+  /// `arguments` must outlive the page.
   explicit LivePage(const WatchArguments& arguments) : arguments_(arguments) {}
 
   /// The cluster's page, from a look that has just ended.
   void show(std::string page);
 
-  /// HTML. For one thread, which need not be that of show(). A run that has ended stands there until the next look.
+  /// Returns the HTML. Only one thread may call it, which may differ from the caller of show(). A finished run stays on
+  /// the page until the next check.
   std::string page();
 
  private:
   using Clock = std::chrono::steady_clock;
 
   const WatchArguments& arguments_;
-  std::filesystem::path folder_;  ///< of the cluster's files; empty: its name is not known yet
+  std::filesystem::path folder_;  ///< the cluster's folder; empty while the cluster's name is not known
   std::mutex mutex_;              ///< guards what follows
   std::string shown_;             ///< empty before the first look has ended
   Clock::time_point shown_at_;

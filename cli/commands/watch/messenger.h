@@ -11,11 +11,11 @@ namespace tbx {
 
 class Messenger {
  public:
-  /// `spec_file`: says where the receivers are kept. All three outlive it.
+  /// `spec_file` decides where the receivers are stored. All three arguments must outlive the messenger.
   Messenger(const std::string& spec_file, const SimArguments& sim, const Streams& streams)
       : spec_file_(spec_file), sim_(sim), streams_(streams) {}
 
-  /// An error: the message has to be brought again, with the same ID.
+  /// After an error, the caller must deliver the message again, with the same ID.
   Status bring(const Message& message);
 
   std::int64_t delivered() const { return delivered_; }

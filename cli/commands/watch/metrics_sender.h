@@ -20,14 +20,14 @@ namespace tbx {
 /// Where the cluster's Prometheus takes metrics. The error says what its file lacks for that.
 Result<ServicePath> receiver_of_metrics(const ClusterSpec& spec);
 
-/// Sends them each minute, also between two looks: Prometheus forgets a value after five minutes.
+/// Sends the metrics each minute, also between two checks: Prometheus forgets a value after five minutes.
 class MetricsSender {
  public:
   MetricsSender();
 
-  /// From now on these, as metrics_text() writes them. `folder`: of the cluster's files.
+  /// Sets the metrics to send from now on, in the format of metrics_text(). `folder`: the cluster's folder.
   void show(const ClusterSpec& spec, const std::filesystem::path& folder, std::string metrics);
-  /// Why they do not arrive. Each time that they stop arriving this is told once; else empty.
+  /// Returns why the metrics do not arrive, once for each outage. Empty otherwise.
   std::string take_trouble();
 
  private:
@@ -35,7 +35,7 @@ class MetricsSender {
     ServicePath to;
     std::filesystem::path folder;
     std::string metrics;
-    FittingReleases fitting = {};  ///< of kubectl
+    FittingReleases fitting = {};  ///< the releases of kubectl that fit the cluster
   };
 
   void work(const std::stop_token& stop);
@@ -45,8 +45,8 @@ class MetricsSender {
   std::condition_variable_any wake_;
   std::optional<Letter> letter_;
   bool is_new_ = false;
-  std::string trouble_;      ///< not told yet
-  bool has_failed_ = false;  ///< the last time
+  std::string trouble_;      ///< the error that take_trouble() has not returned yet
+  bool has_failed_ = false;  ///< the last attempt to send failed
   std::jthread worker_;
 };
 

@@ -14,11 +14,11 @@ namespace tbx {
 struct SeenCluster {
   ClusterSpec wanted;  ///< masked
   const Observed& found;
-  const Plan& plan;  ///< from the same two
+  const Plan& plan;  ///< made from `wanted` and `found`
   const WatchArguments& arguments;
 };
 
-/// Pushes when something has changed, and once a day.
+/// Pushes the snapshot and the page when something has changed, and at least once a day.
 Status publish_state(const GitBranch& git, const SeenCluster& seen, WatchState& state, const LocalTime& time);
 
 /// The page, as Markdown. `limits`: what follows a merge.

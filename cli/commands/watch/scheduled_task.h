@@ -12,14 +12,14 @@ namespace tbx {
 /// "tbx watch homelab"
 std::string task_name(const std::string& cluster);
 
-/// As the Task Scheduler exports tasks, but for the user, whom the script knows. `command`: the program with its full
-/// path, then its arguments.
+/// The task as XML, in the Task Scheduler's export format but without the user, whom the script adds. `command`: the
+/// program with its full path, then its arguments.
 std::string scheduled_task(const std::string& cluster, const std::vector<std::string>& command);
 
-/// Registers the task, and starts it. Pre: none of this name runs.
+/// Registers the task, and starts it. Pre: no task of this name runs.
 Status install_task(const std::string& cluster, const std::string& task, PowerShell& powershell);
 
-/// Ends its tbx at once, whatever that is doing. False: there is none.
+/// Removes the task and ends its process at once, even during an apply. False if there is no such task.
 Result<bool> remove_task(const std::string& cluster, PowerShell& powershell);
 
 }  // namespace tbx

@@ -17,7 +17,7 @@ constexpr double longest_end_seconds = 330;  // a little more than the unit's Ti
 
 std::string unit_name(const std::string& cluster) { return "tbx-watch-" + cluster + ".service"; }
 
-/// As systemd reads a command line: % and $ stand for something else there.
+/// Quotes a word for systemd's command line, where % and $ have a special meaning.
 std::string unit_word(std::string_view word) {
   std::string quoted = "\"";
   for (const char letter : word) {

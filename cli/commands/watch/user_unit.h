@@ -16,10 +16,10 @@ std::string user_unit(const std::string& cluster, const std::vector<std::string>
 /// Where the unit of a cluster is written; empty: the user has no home.
 std::filesystem::path unit_file(const std::string& cluster);
 
-/// Writes the unit, and has systemd start it, now and whenever the user logs in. One that ran before ends.
+/// Writes the unit, and has systemd start it, now and whenever the user logs in. Ends the earlier watch, if one runs.
 Status install_unit(const std::string& cluster, const std::string& unit, Tools& tools);
 
-/// Waits until a change that it makes has ended in order. False: there is none.
+/// Removes the unit, after a running apply has ended cleanly. False if there is no such unit.
 Result<bool> remove_unit(const std::string& cluster, Tools& tools);
 
 }  // namespace tbx

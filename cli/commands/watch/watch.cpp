@@ -24,10 +24,10 @@ namespace tbx {
 
 namespace {
 
-/// Those who see what each look found: the browser, and Prometheus.
+/// Shows the result of each check to the browser and to Prometheus.
 class Onlookers {
  public:
-  /// `arguments` outlive it.
+  /// `arguments` must outlive this object.
   explicit Onlookers(const WatchArguments& arguments) : arguments_(arguments), page_(arguments) {
     if (arguments.sends_metrics) sender_.emplace();
   }
@@ -41,7 +41,7 @@ class Onlookers {
     return {};
   }
 
-  /// Why metrics that should be sent are not; empty: they are, or that was told.
+  /// Returns why the metrics can't be sent. Empty if they are sent, or if the error was reported before.
   std::string show(const WatchedCluster& cluster) {
     if (!server_ && !sender_) return {};
     const std::filesystem::path folder =
@@ -59,7 +59,7 @@ class Onlookers {
  private:
   const WatchArguments& arguments_;
   LivePage page_;
-  std::unique_ptr<TextServer> server_;  ///< ends before the page, for which it asks
+  std::unique_ptr<TextServer> server_;  ///< destroyed before the page that it serves
   std::optional<MetricsSender> sender_;
 };
 

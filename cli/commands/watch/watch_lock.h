@@ -1,4 +1,4 @@
-// Of two `tbx watch` of one cluster, both would tell and apply the same: only one runs at a time.
+// Allows only one `tbx watch` for each cluster: two would send the same messages and apply the same changes.
 #pragma once
 
 #include <filesystem>
@@ -10,7 +10,8 @@
 
 namespace tbx {
 
-/// Held until it is destroyed. The operating system gives it back however the process ends, so that none is ever stale.
+/// The lock lasts as long as this object. The operating system releases it however the process ends, so it is never
+/// stale.
 class WatchLock {
  public:
   /// busy: another process watches the cluster, which the message names.
@@ -25,8 +26,9 @@ class WatchLock {
   std::string cluster_;
 };
 
-/// One for all folders of this user that have a file of that cluster, since its host is this computer; in a rehearsal
-/// beside the world. `folder`: of the cluster's files, for a user without a place for what tbx keeps.
+/// The lock file. All of this user's folders share one for each cluster name, because the cluster runs on this
+/// computer. A simulated cluster has its lock beside the world file. `folder`: the cluster's folder, used if the user
+/// has no folder for tbx's data.
 std::filesystem::path watch_lock_file(const SimArguments& sim, const std::string& cluster,
                                       const std::filesystem::path& folder);
 

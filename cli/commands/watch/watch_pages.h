@@ -8,10 +8,10 @@
 
 namespace tbx {
 
-/// HTML that renews itself, as of the last look. `folder`: of the cluster's files, for its history.
+/// The self-refreshing page, as of the last check. `folder`: the cluster's folder, which holds the history.
 std::string watched_page(const WatchedCluster& cluster, const std::filesystem::path& folder);
 
-/// For Prometheus: see metrics_text().
+/// The cluster's metrics for Prometheus: see metrics_text().
 std::string watched_metrics(const WatchedCluster& cluster);
 
 /// The counts of `cluster.figures`, with what the state and the overview tell.

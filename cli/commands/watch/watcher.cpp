@@ -42,7 +42,7 @@ WatchTime Watcher::watch_time_of(const LocalTime& time) const {
   return {.now_seconds = time.now_seconds, .interval_seconds = arguments_.every_minutes * seconds_of_minute};
 }
 
-/// With a branch, that of the file that is checked out, which nobody is editing just now.
+/// The cluster's name. With a branch it comes from the checked-out commit, which nobody can be editing.
 std::optional<std::string> Watcher::cluster_name() {
   const fs::path file = path_from_text(arguments_.spec);
   if (!git_ && (!arguments_.branch.empty() || arguments_.pushes)) {
@@ -59,7 +59,7 @@ std::optional<std::string> Watcher::cluster_name() {
   return name ? name : read_cluster_name(arguments_.spec, streams_);
 }
 
-/// Held until tbx ends, or the file names another cluster.
+/// The lock lasts until tbx ends, or until the file names another cluster.
 bool Watcher::take_lock(const std::string& cluster) {
   folder_ = fs::absolute(cluster_folder(arguments_.spec, arguments_.sim, cluster));
   if (lock_ && lock_->cluster() == cluster) return true;
@@ -105,7 +105,8 @@ bool Watcher::save_state() {
   return true;
 }
 
-/// Each message leaves the state only after it was delivered: killed in between, it comes twice, with one ID.
+/// A message leaves the state only after it was delivered. If tbx is killed in between, the message arrives twice, with
+/// the same ID.
 void Watcher::deliver_all() {
   for (std::size_t next = 0; next < state_.undelivered.size();) {
     const Status delivered = deliver_(state_.undelivered[next]);
@@ -131,7 +132,7 @@ std::optional<WantedFile> Watcher::last_applied() const {
   return file;
 }
 
-/// Somebody may be in the middle of an edit: then tbx goes on with what was applied.
+/// Reads the cluster file. If it has mistakes, as during an edit, the watch goes on with the last applied file.
 std::optional<WantedFile> Watcher::local_file() {
   const NeededSecrets needed = arguments_.limits.may ? NeededSecrets::all : NeededSecrets::none;
   WantedFile file{.title = "the edited file"};
@@ -164,7 +165,7 @@ std::optional<Watcher::Judged> Watcher::look(WantedFile file, const LocalTime& t
       session_of(std::move(file.loaded), std::move(file.secrets), arguments_.spec, arguments_.sim, "watch", streams_);
   if (!session) return {};
   Scope scope;
-  // An autoscaler that leaves its range can be seen only there.
+  // Only the live objects show that an autoscaler has left its range.
   scope.live_objects = !session->spec.accepted.empty() || needs_whole_look(state_, watch_time);
   const bool was_held = is_held(*session);
   Judged judged{.session = *std::move(session), .found = {}};
@@ -203,7 +204,7 @@ std::optional<ExitCode> Watcher::change_unasked(Judged& judged, const LocalTime&
     if (!is_due) return {};
     note_mending(state_, time);
   }
-  // Before anything is changed: an apply that is cut off counts as one that failed.
+  // Save the attempt before the apply starts, so that an interrupted apply counts as a failed one.
   if (!save_state()) return ExitCode::failed;
   return apply(judged);
 }

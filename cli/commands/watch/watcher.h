@@ -22,25 +22,27 @@ namespace tbx {
 /// Sends a message to people. After an error it is sent again with the next step, with the same ID.
 using Deliver = std::function<Status(const Message&)>;
 
-/// What a step has seen, for those who look on.
+/// The result of one step, for the page and the metrics.
 struct WatchedCluster {
   ClusterSpec wanted;  ///< masked
   const Observed& found;
-  const ComparedPlan& compared;  ///< from these two, without paths of this computer
+  const ComparedPlan& compared;  ///< made from `wanted` and `found`, without paths of this computer
   const WatchState& state;
   WatchFigures figures;   ///< durations and counts; the rest is in `state`
   std::string arguments;  ///< by which every command finds the same cluster
 };
 using Show = std::function<void(const WatchedCluster&)>;
 
-/// Keeps its state in the file watch.json of the cluster's folder alone, so that it goes on wherever it was killed.
+/// The watcher keeps all its state in watch.json in the cluster's folder, so it can go on after being killed at any
+/// point.
 class Watcher {
  public:
-  /// The first two outlive it. `show`: may be empty.
+  /// The first two arguments must outlive the watcher. `show` may be empty.
   Watcher(const WatchArguments& arguments, const Streams& streams, Deliver deliver, Show show = {})
       : arguments_(arguments), streams_(streams), deliver_(std::move(deliver)), show_(std::move(show)) {}
 
-  /// done; failed, after saying why, where not even a look was possible; interrupted during an apply.
+  /// Returns done; failed, after printing why, if the cluster could not even be checked; or interrupted, during an
+  /// apply.
   ExitCode step();
 
  private:
@@ -76,7 +78,7 @@ class Watcher {
   WatchFigures figures_;
   std::optional<GitBranch> git_;
   std::optional<WatchLock> lock_;
-  std::filesystem::path folder_;  ///< of the cluster's files
+  std::filesystem::path folder_;  ///< the cluster's folder
   WatchState state_;
   std::string saved_;  ///< the state as it is in the file
 };

@@ -26,7 +26,7 @@ struct Layer {
   std::vector<const ThingOverview*> things;
 };
 
-constexpr std::size_t most_boxes = 24;  ///< of a layer; of more only those that need a look are boxes
+constexpr std::size_t most_boxes = 24;  ///< per layer; a larger layer has boxes only for things that need attention
 constexpr std::size_t most_ill = 12;
 
 class Picture {
@@ -91,7 +91,7 @@ class Picture {
                        note, layer.things.front()->kind == ThingKind::node ? "nodes" : "chips", items);
   }
 
-  /// Of many, boxes for a few that need a look, the worst first; and a dot for each.
+  /// Draws a large layer: a dot for each thing, and boxes for a few that need attention, the worst first.
   std::string render_crowd(const std::vector<const ThingOverview*>& things) const {
     std::string boxes;
     std::string dots;
@@ -145,7 +145,7 @@ class Picture {
     return all;
   }
 
-  /// What the cluster takes of the computer that carries it, or would take.
+  /// Draws how much of the host's memory the cluster uses, or will use.
   std::string render_ground() const {
     std::int64_t used = 0;
     for (const ThingOverview& thing : overview_.things) {
@@ -166,7 +166,7 @@ class Picture {
 
   const Overview& overview_;
   DifferencesByTarget differences_;
-  DifferencesByTarget edits_;  ///< of the file
+  DifferencesByTarget edits_;  ///< what the file has changed since the last apply
 };
 
 }  // namespace

@@ -8,7 +8,7 @@
 
 namespace tbx {
 
-/// HTML.
+/// Returns the picture as HTML.
 std::string cluster_picture(const Overview& overview, const Drift& drift);
 
 /// "worker-02" for "lab-worker-02": within a page of one cluster that is enough.

@@ -9,7 +9,7 @@
 
 namespace tbx {
 
-/// HTML: a list of each that has entries, the newest first. Older ones stand folded below.
+/// Returns HTML lists of the runs and of the troubles, newest first, with older entries folded. Leaves out empty lists.
 std::string render_history(const std::vector<PastRun>& runs, const std::vector<PastTrouble>& troubles);
 
 }  // namespace tbx

@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Text of others, for an element's content or a value in quotes: never markup, and all beyond ASCII as references.
+/// Escapes untrusted text for an element's content or a quoted attribute. Non-ASCII characters become references.
 std::string html_text(std::string_view text);
 
 /// The symbol that shows the state of a thing, a step or a whole page. Each has its own shape and colour.
@@ -21,13 +21,13 @@ std::string html_mark(Sign sign, std::string_view word = {});
 /// The shapes of all signs, once for the page.
 std::string html_marks();
 
-/// For a Content-Security-Policy: "sha256-…".
+/// The script's hash for a Content-Security-Policy: "sha256-…".
 std::string script_digest(std::string_view script);
 
 /// "3:07", "1:05 h"
 std::string clock_text(double seconds);
 
-/// "about" times need no seconds: "40 s", "6 min", "1 h 5 min".
+/// A duration for estimates: "40 s", "6 min", "1 h 5 min".
 std::string rough_duration(double seconds);
 
 /// `<time datetime="2026-12-24T11:32:00Z">2026-12-24 11:32 UTC</time>`; the script says it in the reader's own time.

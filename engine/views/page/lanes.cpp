@@ -71,7 +71,7 @@ std::vector<Lane> lanes_of(const std::vector<LaneStep>& all) {
       together.insert(together.end(), steps.begin(), steps.end());
     }
   }
-  // What starts at about the same time stands in the order of the names.
+  // Lanes that start at about the same time are sorted by name.
   const auto about_when = [&](const Lane& lane) {
     constexpr double half_a_minute = 30;
     const auto [is_blocked, start] = time_of(lane.steps.front());

@@ -9,9 +9,10 @@
 
 namespace tbx {
 
-/// What tells the place of a step.
+/// The facts that decide a step's lane and its position there.
 struct LaneStep {
-  std::size_t kind = 0;  ///< of its op, as it stands in `all_ops`; beyond its end: not known, so about the cluster
+  /// Index of the op in `all_ops`; an unknown op has a larger one, and goes to the cluster's lane.
+  std::size_t kind = 0;
   std::string target;
   double start = -1;  ///< in seconds; -1: it never starts
 };
@@ -24,7 +25,7 @@ struct Lane {
   bool is_shared() const { return nodes > 1; }
 };
 
-/// From the cluster over its nodes up to what runs on them, so that the longest chain leads downwards.
+/// The lanes are ordered cluster, nodes, then what runs on the nodes, so that the longest chain leads downwards.
 std::vector<Lane> lanes_of(const std::vector<LaneStep>& steps);
 std::vector<Lane> lanes_of(const Plan& plan, const Timeline& timeline);
 

@@ -57,7 +57,7 @@ class Page {
     });
   }
 
-  /// By it the sign and its colour are chosen, on the page and on its tab.
+  /// The sign of the whole page, which also colours its tab.
   Sign state() const {
     if (overview_.life == Life::absent) return Sign::absent;
     if (overview_.life == Life::asleep) return Sign::asleep;
@@ -196,7 +196,7 @@ class Page {
   const Overview& overview_;
   const Plan& plan_;
   DifferencesByTarget differences_;
-  DifferencesByTarget edits_;  ///< of the file, since the last apply
+  DifferencesByTarget edits_;  ///< what the file has changed since the last apply
   Timeline timeline_;
 };
 

@@ -17,10 +17,10 @@ namespace tbx {
 struct PageInput {
   const Overview& overview;
   const Plan& plan;
-  const Drift& drift;              ///< of the same plan
+  const Drift& drift;              ///< the drift of `plan`
   std::string arguments;           ///< by which every command finds the same cluster: "cluster.yaml"
   std::int64_t look_seconds = 0;   ///< when the cluster was looked at, since 1970; 0: not said
-  std::vector<PastRun> runs = {};  ///< newest first, as those below
+  std::vector<PastRun> runs = {};  ///< newest first, like `troubles`
   std::vector<PastTrouble> troubles = {};
   bool renews_itself = false;  ///< `tbx watch` serves it
   HostTimes times = {};

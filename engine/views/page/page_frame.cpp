@@ -8,7 +8,7 @@
 namespace tbx {
 namespace {
 
-/// Of the mark on the browser's tab.
+/// The colour of the icon on the browser's tab.
 std::string_view colour_of(Sign sign) {
   if (sign == Sign::ok) return "1a7f52";
   if (sign == Sign::absent || sign == Sign::edited || sign == Sign::busy) return "1f6fb5";
@@ -23,8 +23,7 @@ std::string icon(Sign sign) {
       colour_of(sign));
 }
 
-/// With JavaScript a page takes over what is new, and stays where it was scrolled to. Without, the browser loads it
-/// again.
+/// With JavaScript, the page updates itself and keeps its scroll position. Without, this tag reloads it.
 constexpr std::string_view reload = "<noscript><meta http-equiv=\"refresh\" content=\"5\"></noscript>\n";
 
 }  // namespace

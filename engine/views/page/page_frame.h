@@ -10,13 +10,13 @@ namespace tbx {
 struct PageFrame {
   std::string title;           ///< also on the browser's tab
   Sign sign = Sign::unknown;   ///< gives the page and its tab their colour
-  std::string header;          ///< HTML, as all below
+  std::string header;          ///< HTML, like `contents`
   std::string contents;        ///< the sections
-  bool is_wide = true;         ///< nothing stands beside the others
-  bool renews_itself = false;  ///< `tbx watch` serves it: it asks there, and nowhere else, for what is new
+  bool is_wide = true;         ///< the page has no side column
+  bool renews_itself = false;  ///< `tbx watch` serves the page, which then asks only that server for updates
 };
 
-/// One HTML file of ASCII characters alone, where the contents are.
+/// Returns one HTML file. It is pure ASCII if the frame's contents are.
 std::string framed_page(const PageFrame& frame);
 
 }  // namespace tbx

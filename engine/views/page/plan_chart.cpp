@@ -26,7 +26,8 @@ struct Kind {
   std::string_view word;
 };
 
-/// In the order of the key below the chart; of several steps the last of these tells the colour.
+/// The kinds of steps, in the order of the chart's legend. A bar of several steps gets the colour of the latest kind in
+/// this list.
 constexpr std::array kinds{Kind{"wait", "waits"},       Kind{"create", "new"},       Kind{"change", "changes in place"},
                            Kind{"remove", "goes"},      Kind{"restart", "restarts"}, Kind{"disrupt", "pods move"},
                            Kind{"loss", "data is lost"}};
@@ -195,7 +196,7 @@ class Chart {
     return out;
   }
 
-  /// Each kind of step once, as the first node does it.
+  /// Lists the steps of a shared lane: each kind once, as the first node runs it.
   std::string render_shared_steps(const Lane& lane) const {
     std::string out;
     std::set<std::size_t> told;

@@ -1,4 +1,4 @@
-// What waits, drawn as lanes over time, with the longest chain as one line.
+// The pending plan, drawn as lanes over time, with the longest chain as one line.
 #pragma once
 
 #include <string>

@@ -16,7 +16,8 @@
 namespace tbx {
 namespace {
 
-/// "create-machine/lab-cp-01#2" has both; a kind that only a later tbx knows counts as one about the cluster.
+/// Takes the op and the target from an ID such as "create-machine/lab-cp-01#2". An op of a newer tbx goes to the
+/// cluster's lane.
 LaneStep lane_step(const RunStep& step) {
   const std::size_t slash = std::min(step.id.find('/'), step.id.size());
   const std::string_view name = std::string_view(step.id).substr(0, slash);
@@ -71,7 +72,7 @@ class RunChart {
       case StepState::done:
         return "done";
       case StepState::running:
-        return now_ < 0 ? "failed" : "running";  // of a run that was cut off
+        return now_ < 0 ? "failed" : "running";  // a step that was running when its run was cut off
       case StepState::failed:
       case StepState::refused:
         return "failed";
@@ -97,7 +98,7 @@ class RunChart {
     return out;
   }
 
-  /// Of many nodes: what is behind them, and what is to come.
+  /// Draws a lane that many nodes share: one band for the finished steps, and one for those to come.
   std::string render_band(const Lane& lane) const {
     double start = -1;
     double done = -1;

@@ -22,7 +22,7 @@ class RunPage {
     foresee(run_, view_.now_seconds);
     if (view_.is_under_way) return;
     for (RunStep& step : run_.steps) {
-      if (step.state == StepState::running) step.end = view_.now_seconds;  // there it was cut off
+      if (step.state == StepState::running) step.end = view_.now_seconds;  // the run was cut off during this step
     }
   }
 

@@ -9,8 +9,8 @@ namespace tbx {
 
 struct RunView {
   RunRecord run;
-  bool is_under_way = true;    ///< false without an end: it was killed
-  double now_seconds = 0;      ///< since it began
+  bool is_under_way = true;    ///< false for a run without an end means that it was killed
+  double now_seconds = 0;      ///< since the run began
   std::string arguments = {};  ///< by which every command finds the same cluster: "cluster.yaml"
 };
 

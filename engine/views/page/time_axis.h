@@ -10,7 +10,7 @@ class TimeAxis {
  public:
   explicit TimeAxis(double total_seconds) : total_(total_seconds) {}
 
-  /// In percent of the width.
+  /// The position of a time, in percent of the chart's width.
   double share(double seconds) const;
   /// HTML of a stretch of time.
   std::string box(std::string_view css, double start, double end) const;

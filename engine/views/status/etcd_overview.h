@@ -12,7 +12,7 @@ namespace tbx {
 /// bootstrapped.
 std::string etcd_text(const EtcdState& etcd);
 
-/// Of a lost quorum and of lost data, the text says what is left.
+/// If etcd has lost its quorum or its data, the text says what is left.
 EtcdOverview etcd_overview_of(const Ownership& ours);
 
 }  // namespace tbx

@@ -17,7 +17,7 @@
 namespace tbx {
 namespace {
 
-/// Hyper-V may hide while the cluster answers all the same.
+/// A cluster counts as running if Kubernetes answers, even if Hyper-V does not.
 Life life_of(const Ownership& ours, const Plan& plan) {
   const Observed& found = ours.found();
   if (found.host.presence != Presence::present) {
@@ -27,7 +27,7 @@ Life life_of(const Ownership& ours, const Plan& plan) {
   return plan.purpose == Purpose::sleep || is_asleep(ours) ? Life::asleep : Life::running;
 }
 
-/// What runs; before anything does, what the file wants.
+/// The Talos versions that run, or the file's version if no node runs yet.
 std::string talos_version_of(const Ownership& ours) {
   std::set<std::string> running;
   for (const auto& [name, talos] : ours.found().talos) {
@@ -43,7 +43,7 @@ std::string kubernetes_version_of(const KubernetesState& kubernetes) {
              : "";
 }
 
-/// Of a cluster that is asleep there is nothing to ask, and nothing hides.
+/// A stopped cluster can't answer, so its silent systems count as observable.
 std::vector<SystemOverview> systems_of(const Observed& found, Life life) {
   const auto seen = [&](System system, Presence presence, const std::string& reason) -> SystemOverview {
     const bool is_off = life == Life::asleep && system != System::hyperv;

@@ -14,7 +14,7 @@
 
 namespace tbx {
 
-enum class Life { absent, running, asleep, unknown };  ///< of the cluster as a whole
+enum class Life { absent, running, asleep, unknown };  ///< the state of the cluster as a whole
 BOOST_DESCRIBE_ENUM(Life, absent, running, asleep, unknown)
 
 enum class Readiness { ready, not_ready, unknown };
@@ -31,7 +31,7 @@ struct ThingOverview {
   std::string reason = {};        ///< why it is not ready or not known, in a few words; empty if it is ready
   bool is_wanted = true;          ///< the file names it
   bool is_there = false;          ///< its VM, release or route exists
-  std::string version;            ///< of Talos or of the chart, as it runs; empty if not known
+  std::string version;            ///< the running version of Talos or of the chart; empty if not known
   std::string address;            ///< of a node: where the host reaches it; of a route: its URL
   std::string role;               ///< of a node: "control-plane" or "worker"
   std::string pool;               ///< of a node; empty if it stands in no pool

@@ -11,7 +11,7 @@ namespace tbx {
 /// "lab runs.", "lab runs. worker-02 is not Ready.", "lab does not exist yet." Pre: all else of `overview` is known.
 std::string sentence_of(const Overview& overview, const Ownership& ours);
 
-/// "etcd has lost its quorum"; empty: it is not down. Pre: as above.
+/// Why the cluster is down: "etcd has lost its quorum". Empty if it is not. Pre: as for sentence_of().
 std::string why_down(const Overview& overview, const Ownership& ours);
 
 }  // namespace tbx

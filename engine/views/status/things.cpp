@@ -47,7 +47,7 @@ std::string power_text(Power power) {
   return "running";
 }
 
-/// Why a running node that is not Ready may be so: Talos knows best.
+/// The reason for a running node that is not Ready. It names Talos' stage if that explains it.
 std::string not_ready_text(const TalosNode* talos) {
   const bool is_on_its_way = talos != nullptr && talos->presence == Presence::present &&
                              talos->stage != TalosStage::running && talos->stage != TalosStage::unreachable;

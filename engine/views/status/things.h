@@ -8,7 +8,8 @@
 
 namespace tbx {
 
-/// Those of the file, and those of ours that it does not name. Nodes by pool, then addons, then routes.
+/// The things that the file names, and the cluster's things that it does not name. Nodes by pool, then addons, then
+/// routes.
 std::vector<ThingOverview> things_of(const Ownership& ours);
 
 }  // namespace tbx

@@ -53,7 +53,7 @@ class ClosedSoon : public std::stringbuf {
   int sync() override { return -1; }
 };
 
-/// Runs it until it has drawn one text.
+/// Runs the command line until it has drawn one text.
 std::string first_text_of(const std::string& line) {
   std::istringstream in;
   ClosedSoon terminal;

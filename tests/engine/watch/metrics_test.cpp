@@ -42,14 +42,14 @@ Overview two_nodes() {
   return overview;
 }
 
-/// Without the comments.
+/// The samples of a metrics text, without its comments.
 std::string samples(const std::string& text) {
   std::istringstream lines(text);
   std::string kept;
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with('#')) kept += line + "\n";
   }
-  return kept.substr(kept.find('\n') + 1);  // without that of the version
+  return kept.substr(kept.find('\n') + 1);  // drop the sample of tbx's version
 }
 
 TEST(Metrics, CountThingsAndNameNone) {

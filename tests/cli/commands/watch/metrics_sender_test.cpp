@@ -29,7 +29,7 @@ exit 1
     write("_out/demo/kubeconfig", "clusters: [{name: demo, cluster: {server: \"https://127.0.0.1:6443\"}}]\n");
   }
 
-  /// Sends them, and waits until kubectl was called so often in all.
+  /// Sends the metrics, and waits until kubectl was called `calls` times in all.
   void send(int calls) {
     sender_.show(small_cluster(1, 1, with_receiver), "_out/demo", "tbx_things{cluster=\"demo\"} 3\n");
     for (int waits = 0; waits < 1000 && called() < calls; ++waits) {
@@ -39,7 +39,7 @@ exit 1
   }
   static std::ptrdiff_t called() { return exists("asked") ? std::ranges::count(read("asked"), '\n') : 0; }
 
-  /// What is told within a moment.
+  /// Waits a moment for the sender to report an error, and returns it.
   std::string trouble() {
     std::string told;
     for (int waits = 0; waits < 50 && told.empty(); ++waits) {

@@ -14,7 +14,7 @@
 namespace tbx::test {
 namespace {
 
-/// Knows a unit only after it was told to read the files again, as systemd does.
+/// A fake systemctl. Like systemd, it knows a unit only after it was told to read the files again.
 constexpr const char* systemctl = R"sh(#!/bin/sh
 cd "$(dirname "$0")" || exit
 [ "$1" = --user ] && shift

@@ -35,7 +35,7 @@ std::string git(const std::string& words) {
 
 class WatchTest : public CommandTest {
  protected:
-  /// One look, five minutes after the one before. What was told, a line for each message.
+  /// Runs one check, five minutes after the last one. Returns a line for each message.
   static std::string told(const std::string& options = "") {
     expect(0, "world w.json wait 5m");
     const CommandResult result = expect(0, "watch pc/cluster.yaml --sim w.json --once " + options);

@@ -35,7 +35,7 @@ constexpr int looks_of_a_day = 16 * looks_of_an_hour;  // then the laptop sleeps
 
 struct Planted {
   std::string verb;
-  std::string thing;      ///< that people hear of
+  std::string thing;      ///< the name in the messages
   std::string undone_by;  ///< empty: by an apply
 };
 
@@ -45,7 +45,7 @@ const std::vector<Planted> kinds{{"set ha-worker-01 cpus=4", "ha-worker-01", "se
                                  {"power-off ha-cp-02", "ha-cp-02", "power-on ha-cp-02"},
                                  {"set ha-cp-03 memory=6Gi", "ha-cp-03", ""}};
 
-/// Of this process; 0 where the system does not say.
+/// The resident memory of this process; 0 if the system does not report it.
 std::size_t resident_kibibytes() {
   std::ifstream file("/proc/self/statm");
   std::size_t all = 0;
@@ -73,7 +73,7 @@ class WatchedMonth : public CommandTest {
     start_watch();
   }
 
-  /// As after a restart of the computer.
+  /// Starts a new watcher, as after a restart of the computer.
   void start_watch() {
     watcher_.reset();
     watcher_.emplace(arguments_, streams_, [this](const Message& message) {
@@ -97,7 +97,7 @@ class WatchedMonth : public CommandTest {
     EXPECT_EQ(watcher_->step(), ExitCode::done) << said_.str();
   }
 
-  /// Within so many looks people hear this, and nothing else.
+  /// Runs `looks` checks, and expects exactly these messages.
   void hear(int looks, const Told& expected) {
     for (int i = 0; i < looks && told_.size() < expected.size(); ++i) look();
     EXPECT_EQ(told_, expected) << "on day " << day_ << ", look " << looks_today_;
@@ -182,7 +182,7 @@ class EventfulMonth : public WatchedMonth {
     }
   }
 
-  /// Of an autoscaler people hear only when it leaves the range of the file.
+  /// An autoscaler causes a message only when it leaves the range in the file.
   void leave_the_range() {
     is_autoscaling_ = false;
     world("autoscale traefik 7");

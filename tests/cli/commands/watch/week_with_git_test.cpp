@@ -17,8 +17,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Of a filter it understands the texts in it: who wrote the comment, and how that begins. With the file read-only it
-/// refuses to write, as for a fork.
+/// A fake gh. From a filter it reads only two strings: the comment's author and its beginning. If the file read-only
+/// exists, it refuses to write, as for a fork.
 constexpr const char* gh = R"py(#!/usr/bin/env python3
 import json, os, re, subprocess, sys
 home = os.environ["FORGE"]; words = sys.argv[1:]; line = " ".join(words)
@@ -55,7 +55,7 @@ elif "PATCH" in words:
 else: sys.exit("unknown command: gh " + line)
 )py";
 
-/// What it is to restart runs once, and then no more.
+/// A fake systemctl. It runs a restarted unit once.
 constexpr const char* systemctl = R"sh(#!/bin/sh
 [ "$2" = restart ] || exit 0
 eval "$(sed --quiet 's/^ExecStart=//p' "$XDG_CONFIG_HOME/systemd/user/$3") --once"
@@ -80,7 +80,7 @@ class WeekWithGit : public CommandTest {
     run("pc", "tbx apply cluster.yaml --yes");
   }
 
-  /// In the shell that GitHub takes, too.
+  /// Runs a command in the same shell that GitHub uses.
   static std::string run(const std::string& folder, const std::string& command, int code = 0) {
     const std::string name = "somebody", address = "somebody@example.invalid";
     const ToolEnvironment environment{{"PATH", here("bin") + ":" + std::getenv("PATH")},
@@ -152,7 +152,7 @@ class WeekWithGit : public CommandTest {
     return comments.at(1).at("body");
   }
 
-  /// What the watch of this computer says five minutes later.
+  /// Runs this computer's watch five minutes later, and returns its output.
   static std::string said_by_watch() {
     return run("pc", "tbx world \"$TBX_SIM\" wait 5m; systemctl --user restart tbx-watch-homelab.service");
   }
