@@ -61,7 +61,7 @@ TEST_F(DriftCommand, TellsAnEditOfTheFileFromAChangeOfTheCluster) {
   EXPECT_EQ(drift(0), "lab matches its file.\n");
 }
 
-TEST_F(DriftCommand, ComparesWithTheFileWhereNothingWasWrittenDown) {
+TEST_F(DriftCommand, ComparesWithTheFileIfNoApplyWasRecorded) {
   std::filesystem::remove("w.json.out/lab/applied.json");
   write_lab(3, "4Gi");
   EXPECT_EQ(drift(2).find("wait"), std::string::npos);

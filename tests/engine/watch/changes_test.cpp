@@ -54,7 +54,7 @@ const std::vector<Row> rows{
      .applied = {0}},
 };
 
-TEST(WatchedChanges, AreAppliedWithinTheLimitsAndToldOnce) {
+TEST(WatchedChanges, ChangesAreAppliedWithinTheLimitsAndReportedOnce) {
   for (const Row& row : rows) {
     WatchState state;
     state.cluster = "ha";
@@ -72,7 +72,7 @@ TEST(WatchedChanges, AreAppliedWithinTheLimitsAndToldOnce) {
   }
 }
 
-TEST(WatchedChanges, AreToldAsAppliedOnlyWhereWatchDidIt) {
+TEST(WatchedChanges, ChangesAreReportedAsAppliedOnlyIfTheWatchAppliedThem) {
   WaitingChanges done = commit(Impact::none);
   done.things.clear();
   WatchState state;

@@ -35,7 +35,7 @@ Overview overview_named(const std::string& cluster) {
 Overview two_nodes() {
   Overview overview = overview_named("ha");
   overview.life = Life::running;
-  overview.etcd = {3, 3, 1, ""};
+  overview.etcd = {.members = 3, .healthy = 3, .failures_tolerated = 1, .text = ""};
   overview.systems = {{System::hyperv, true, ""}, {System::helm, false, "no answer"}};
   overview.things = {thing(ThingKind::node, Readiness::ready), thing(ThingKind::node, Readiness::not_ready),
                      thing(ThingKind::node, Readiness::ready, false), thing(ThingKind::route, Readiness::unknown)};
@@ -52,7 +52,7 @@ std::string samples(const std::string& text) {
   return kept.substr(kept.find('\n') + 1);  // drop the sample of tbx's version
 }
 
-TEST(Metrics, CountThingsAndNameNone) {
+TEST(Metrics, MetricsCountThingsWithoutNamingThem) {
   Plan pending;
   pending.actions = {action(Impact::restart), action(Impact::restart), action(Impact::data_loss)};
   pending.accepted = {{"traefik", {"Deployment traefik/traefik spec.replicas", 3, 1}, "its autoscaler", ""}};
@@ -107,14 +107,14 @@ tbx_credentials_expiry_timestamp_seconds{cluster="ha",file="kubeconfig"} 1829597
 )");
 }
 
-TEST(Metrics, LeaveOutWhatNobodyKnows) {
+TEST(Metrics, UnknownValuesProduceNoMetrics) {
   const std::string text = metrics_text(overview_named("lab"), {}, {});
   for (const char* name : {"tbx_git_fetch", "tbx_etcd", "tbx_credentials"}) {
     EXPECT_EQ(text.find(name), std::string::npos) << name;
   }
 }
 
-TEST(Metrics, HaveEveryNameThatTheAlertRulesAndTheDashboardAskFor) {
+TEST(Metrics, EveryMetricOfTheAlertRulesAndTheDashboardExists) {
   const std::string text = metrics_text(two_nodes(), {}, {.fetch_time = 1, .credentials_end = {{"kubeconfig", 1}}});
   for (const std::string file : {"alerts.yaml", "alerts_test.yaml", "dashboard.json"}) {
     const auto names =

@@ -155,7 +155,7 @@ TEST(WatchStep, GivesEachMessageAnIdTextsAndACommand) {
   EXPECT_EQ(state.undelivered.front(), expected);
 }
 
-TEST(WatchState, IsRefusedInAnotherFormat) {
+TEST(WatchState, AStateFileOfAnotherFormatIsRefused) {
   const auto told = [](const std::string& text) { return watch_state_from_json(text, "watch.json").error().message; };
   EXPECT_EQ(told(R"({"format_version": 2})"),
             "watch.json is damaged, or a newer tbx watch wrote it: update tbx, or delete the file, and tbx watch "

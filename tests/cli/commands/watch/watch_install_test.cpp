@@ -44,7 +44,7 @@ class WatchInstall : public CommandTest {
   EnvironmentVariable systemctl_;
 };
 
-TEST_F(WatchInstall, WritesAUnitThatItTakesAwayAgain) {
+TEST_F(WatchInstall, InstallsAndRemovesASystemdUnit) {
   const std::string file = "settings/systemd/user/tbx-watch-lab.service";
   const std::string running = "running-tbx-watch-lab.service";
   const std::string folder = std::filesystem::current_path().string();
@@ -67,7 +67,7 @@ TEST_F(WatchInstall, WritesAUnitThatItTakesAwayAgain) {
   EXPECT_TRUE(contains(expect(0, "watch cluster.yaml --uninstall").err, "There is nothing to remove"));
 }
 
-TEST_F(WatchInstall, SaysWhatWouldNeverWork) {
+TEST_F(WatchInstall, RefusesToInstallAWatchThatCouldNeverWork) {
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --branch main --install").err, "git rev-parse failed"));
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --once --install").err,
                        "--once, --install and --uninstall can't be combined"));
@@ -90,13 +90,13 @@ TEST_F(WatchInstall, StartsTheSameWatchFromAnyFolder) {
   }
 }
 
-TEST(UserUnit, HandsWordsOnAsTheyAre) {
+TEST(UserUnit, UnitPassesArgumentsUnchanged) {
   EXPECT_TRUE(contains(user_unit("lab", {"/opt/my tools/tbx", R"(100% "$HOME"\n)"}),
                        R"(ExecStart="/opt/my tools/tbx" "100%% \"$$HOME\"\\n")"
                        "\n"));
 }
 
-TEST_F(WatchInstall, IsATaskOfWindowsThatOneCanTakeAwayAgain) {
+TEST_F(WatchInstall, InstallsAndRemovesAScheduledTaskOnWindows) {
   if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
   const StandInHost host("host");
   LocalPowerShell powershell;

@@ -98,7 +98,7 @@ TEST_F(WatchTest, GoesOnWithTheLastGoodCommit) {
   EXPECT_TRUE(contains(told("--branch main"), "ha: the history of the branch main was rewritten"));
 }
 
-TEST_F(WatchTest, ShowsTheTeamHowTheClusterIs) {
+TEST_F(WatchTest, PushPublishesTheClusterStateToABranch) {
   make_repository();
   expect(0, "world w.json foreign-machine payroll");
   EXPECT_EQ(told("--push"), "");
@@ -111,7 +111,7 @@ TEST_F(WatchTest, ShowsTheTeamHowTheClusterIs) {
   expect(0, "plan dev/cluster.yaml --from snapshot.json");
 }
 
-TEST_F(WatchTest, BringsBackWhatBrokeIfItMay) {
+TEST_F(WatchTest, RepairsDriftIfAllowed) {
   make_repository();
   EXPECT_EQ(told(), "");
   expect(0, "world w.json delete-machine ha-worker-02");
@@ -146,7 +146,7 @@ TEST_F(WatchTest, WatchesAClusterOnlyOnceAtATime) {
 }
 
 /// tbx is killed before a message leaves, or after, before that is noted.
-TEST_F(WatchTest, LosesNoMessageWhereverItIsKilled) {
+TEST_F(WatchTest, LosesNoMessageIfKilledBeforeOrAfterDelivery) {
   struct Killed {};
   make_repository();
   EXPECT_EQ(told(), "");
@@ -176,7 +176,7 @@ TEST_F(WatchTest, LosesNoMessageWhereverItIsKilled) {
 }
 
 /// The program itself is killed at any moment: while it looks, while it tells, while it writes down what it told.
-TEST_F(WatchTest, LosesNoMessageAtWhateverMomentItIsKilled) {
+TEST_F(WatchTest, LosesNoMessageIfTheProcessIsKilledAtAnyMoment) {
   constexpr int looks = 80;
   make_repository();
   const std::string watch = built_program() + " watch pc/cluster.yaml --sim w.json --once >>told.txt";

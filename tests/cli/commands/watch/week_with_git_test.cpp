@@ -158,7 +158,7 @@ class WeekWithGit : public CommandTest {
   }
 };
 
-TEST_F(WeekWithGit, GoesAsItsPageSays) {
+TEST_F(WeekWithGit, TheCommandsOfTheGitGuideWork) {
   follow_monday();
   EXPECT_EQ(run("pc", "git ls-files"), "cluster.yaml\n") << "no secrets";
   EXPECT_TRUE(contains(run("dev", "git show origin/tbx/homelab:README.md"), "**homelab runs.**"));

@@ -48,7 +48,7 @@ std::string said_by(const Drift& drift, bool (*is_meant)(const DriftedField&)) {
   return field == drift.fields.end() ? "" : field->field + " " + difference_text(*field, {});
 }
 
-TEST(ToldApart, WhateverShowsDriftSaysTheSame) {
+TEST(ToldApart, AllViewsSeparateDriftFromEditsAlike) {
   for (const Row& row : rows) {
     const ClusterSpec file = spec_with(row.in_file);
     const Observed found = test::converged_world(spec_with(row.in_cluster));
@@ -80,7 +80,7 @@ TEST(ToldApart, WhateverShowsDriftSaysTheSame) {
   }
 }
 
-TEST(ToldApart, AMissingNodeIsToldAlthoughItsSizeWasEdited) {
+TEST(ToldApart, AMissingNodeIsDriftEvenIfItsSizeWasEdited) {
   Observed found = test::converged_world(spec_with(2));
   test::lose_machine(found, "demo-worker-01", true);
   const Drift drift = drift_of(make_plan(spec_with(4), found), make_plan(spec_with(2), found));

@@ -39,7 +39,7 @@ void hide_kubernetes(Observed& found) {
   found.kubernetes.reason = found.helm.reason = "connection refused";
 }
 
-TEST(Overview, SaysFirstWhatCounts) {
+TEST(Overview, SentenceNamesTheMostImportantProblem) {
   struct World {
     Life life;
     std::string sentence;
@@ -87,7 +87,7 @@ TEST(Overview, SaysFirstWhatCounts) {
   }
 }
 
-TEST(Overview, HasEachThingWithWhatIsWrongWithIt) {
+TEST(Overview, ListsEachNodeAddonAndRouteWithItsProblem) {
   Observed found = test::converged_world(lab());
   test::switch_off(found, "lab-worker-02");
   found.helm.releases[1].ready = Presence::absent;
@@ -120,7 +120,7 @@ TEST(Overview, HasEachThingWithWhatIsWrongWithIt) {
   EXPECT_EQ(thing_named(overview, "web.local").address, "http://web.local/");
 }
 
-TEST(Overview, KnowsWhatTheFileDoesNotName) {
+TEST(Overview, ListsANodeThatTheFileDoesNotName) {
   ClusterSpec smaller = lab();
   smaller.nodes.pop_back();
   const Overview overview = overview_of(smaller, test::converged_world(lab()));
@@ -130,12 +130,12 @@ TEST(Overview, KnowsWhatTheFileDoesNotName) {
   EXPECT_EQ(overview.sentence, "lab runs.");
 }
 
-TEST(Overview, SaysWhatTheFileNamesAndNobodyMadeYet) {
+TEST(Overview, SentenceNamesANodeThatDoesNotExistYet) {
   EXPECT_EQ(overview_of(test::small_cluster(1, 3), test::converged_world(test::small_cluster(1, 2))).sentence,
             "demo runs. worker-03 does not exist.");
 }
 
-TEST(Overview, NothingHidesWhereAClusterIsAsleep) {
+TEST(Overview, SystemsOfAStoppedClusterCountAsObservable) {
   Observed found = test::converged_world(lab());
   test::put_to_sleep(found);
   for (const SystemOverview& system : overview_of(lab(), found).systems) {
@@ -207,7 +207,7 @@ TEST(EtcdText, ShowsTheArithmeticOfTheQuorum) {
   EXPECT_EQ(etcd_text(etcd), "never bootstrapped");
   etcd.presence = Presence::present;
   etcd.has_leader = true;
-  for (const char* id : {"a", "b", "c"}) etcd.members.push_back({id, id, true, false, false});
+  for (const char* id : {"a", "b", "c"}) etcd.members.push_back({.id = id, .node = id, .healthy = true});
   EXPECT_EQ(etcd_text(etcd), "3 members, 3 healthy, tolerates 1 failure");
   etcd.members[0].healthy = false;
   EXPECT_EQ(etcd_text(etcd), "3 members, 2 healthy, tolerates only 0 failures");
