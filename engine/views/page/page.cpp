@@ -175,10 +175,11 @@ class Page {
   std::string render_accepted() const {
     std::string items;
     for (const AcceptedDifference& accepted : input_.drift.accepted) {
-      const auto& [field, from, to] = accepted.change;
+      const Change& change = accepted.change;
       items += fmt::format("<li>{}<div><b>{}</b><span>{} {}, and its chart says {}</span><small>{}</small></div></li>",
-                           html_mark(Sign::ok), html_text(accepted.target), html_text(field),
-                           html_text(value_text(from)), html_text(value_text(to)), html_text(reason_text(accepted)));
+                           html_mark(Sign::ok), html_text(accepted.target), html_text(change.field),
+                           html_text(value_text(change.from)), html_text(value_text(change.to)),
+                           html_text(reason_text(accepted)));
     }
     return render_list("Accepted by the file", items);
   }
