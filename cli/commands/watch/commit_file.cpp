@@ -36,9 +36,10 @@ void place_charts(const fs::path& files, const fs::path& file, LoadedSpec& loade
     const fs::path chart = (file.parent_path() / path_from_text(addon.chart)).lexically_normal();
     if (!is_within(chart, files)) {
       loaded.problems.push_back(
-          {text_from_path(file), 0, 0, "",
-           fmt::format("the chart of {} lies outside of the Git repository, so it is not part of the commit",
-                       addon.name)});
+          {.file = text_from_path(file),
+           .path = "",
+           .message = fmt::format("the chart of {} lies outside of the Git repository, so it is not part of the commit",
+                                  addon.name)});
       loaded.spec.reset();
       return;
     }
@@ -63,7 +64,7 @@ LoadedSpec load_commit_file(const fs::path& files, const std::string& name, cons
   const auto bytes = read(file);
   if (!bytes) {
     LoadedSpec missing;
-    missing.problems.push_back({name, 0, 0, "", "the file can't be read: " + bytes.error()});
+    missing.problems.push_back({.file = name, .path = "", .message = "the file can't be read: " + bytes.error()});
     return missing;
   }
   LoadedSpec loaded = load_cluster_spec(*bytes, {text_from_path(file), read}, options);
