@@ -58,13 +58,13 @@ TestCase case_of(const Unknown& unknown, std::size_t number) {
 }
 
 TestCase case_of(const AcceptedDifference& accepted) {
-  const auto& [field, from, to] = accepted.change;
+  const Change& change = accepted.change;
   return {accepted.target,
-          json_field(field, from, to),
+          json_field(change.field, change.from, change.to),
           "skipped",
           "",
-          fmt::format("is {}, but the chart says {}. The file accepts this difference: {}", value_text(from),
-                      value_text(to), reason_text(accepted)),
+          fmt::format("is {}, but the chart says {}. The file accepts this difference: {}", value_text(change.from),
+                      value_text(change.to), reason_text(accepted)),
           ""};
 }
 

@@ -176,9 +176,10 @@ void append_accepted_text(std::string& out, const std::vector<AcceptedDifference
                  fmt::format(" by the file, so tbx leaves {} alone", all.size() == 1 ? "it" : "them"), Ink::bold,
                  style);
   for (const AcceptedDifference& accepted : all) {
-    const auto& [field, from, to] = accepted.change;
+    const Change& change = accepted.change;
     append_wrapped(out, fmt::format("  {}  ", printable(accepted.target)),
-                   fmt::format("{} is {}, but the chart says {}", printable(field), value_text(from), value_text(to)),
+                   fmt::format("{} is {}, but the chart says {}", printable(change.field), value_text(change.from),
+                               value_text(change.to)),
                    style);
     append_wrapped(out, "      ", printable(reason_text(accepted)), style, Ink::dim);
   }
