@@ -16,22 +16,24 @@
 namespace tbx {
 namespace {
 
-struct Shape {
+struct Symbol {
   Sign sign;
   std::string_view css_class;
   std::string_view path;  ///< within 16 x 16
 };
 
-constexpr std::array shapes{Shape{Sign::busy, "busy", "M5.5 3.8l6.5 4.2-6.5 4.2z"},
-                            Shape{Sign::later, "later", "M8 4.8V8l2.2 1.6M8 2.2a5.8 5.8 0 1 0 .01 0"},
-                            Shape{Sign::ok, "ok", "M3.5 8.5l3 3 6-7"},
-                            Shape{Sign::differs, "differs", "M3 6h10M3 10h10M10.5 2.5l-5 11"},
-                            Shape{Sign::down, "down", "M4 4l8 8M12 4l-8 8"},
-                            Shape{Sign::unknown, "unknown", "M5.5 6a2.5 2.5 0 1 1 3.4 2.3c-.6.3-.9.7-.9 1.4M8 12.4v.3"},
-                            Shape{Sign::absent, "new", "M8 3v10M3 8h10"},
-                            Shape{Sign::asleep, "asleep", "M12.5 9.8A5.2 5.2 0 0 1 6.2 3.5a5 5 0 1 0 6.3 6.3z"},
-                            Shape{Sign::refused, "refused", "M8 3v6M8 12.4v.3"},
-                            Shape{Sign::edited, "edited", "M3 13l1-3.5L10.5 3l2.5 2.5L6.5 12z"}};
+constexpr std::array symbols{
+    Symbol{Sign::busy, "busy", "M5.5 3.8l6.5 4.2-6.5 4.2z"},
+    Symbol{Sign::later, "later", "M8 4.8V8l2.2 1.6M8 2.2a5.8 5.8 0 1 0 .01 0"},
+    Symbol{Sign::ok, "ok", "M3.5 8.5l3 3 6-7"},
+    Symbol{Sign::differs, "differs", "M3 6h10M3 10h10M10.5 2.5l-5 11"},
+    Symbol{Sign::down, "down", "M4 4l8 8M12 4l-8 8"},
+    Symbol{Sign::unknown, "unknown", "M5.5 6a2.5 2.5 0 1 1 3.4 2.3c-.6.3-.9.7-.9 1.4M8 12.4v.3"},
+    Symbol{Sign::absent, "new", "M8 3v10M3 8h10"},
+    Symbol{Sign::asleep, "asleep", "M12.5 9.8A5.2 5.2 0 0 1 6.2 3.5a5 5 0 1 0 6.3 6.3z"},
+    Symbol{Sign::refused, "refused", "M8 3v6M8 12.4v.3"},
+    Symbol{Sign::edited, "edited", "M3 13l1-3.5L10.5 3l2.5 2.5L6.5 12z"},
+};
 
 /// The code point that begins at `at`, which moves behind it. Pre: the text is valid UTF-8.
 std::uint32_t next_character(std::string_view text, std::size_t& at) {
@@ -62,7 +64,7 @@ std::string html_text(std::string_view text) {
   return out;
 }
 
-std::string_view class_of(Sign sign) { return std::ranges::find(shapes, sign, &Shape::sign)->css_class; }
+std::string_view class_of(Sign sign) { return std::ranges::find(symbols, sign, &Symbol::sign)->css_class; }
 
 std::string html_mark(Sign sign, std::string_view word) {
   const std::string spoken = word.empty() ? "" : fmt::format(R"(<span class="spoken">{}: </span>)", html_text(word));
@@ -72,9 +74,9 @@ std::string html_mark(Sign sign, std::string_view word) {
 
 std::string html_marks() {
   std::string out = R"(<svg class="marks" aria-hidden="true">)";
-  for (const Shape& shape : shapes) {
-    out +=
-        fmt::format(R"(<symbol id="mark-{}" viewBox="0 0 16 16"><path d="{}"/></symbol>)", shape.css_class, shape.path);
+  for (const Symbol& symbol : symbols) {
+    out += fmt::format(R"(<symbol id="mark-{}" viewBox="0 0 16 16"><path d="{}"/></symbol>)", symbol.css_class,
+                       symbol.path);
   }
   return out + "</svg>\n";
 }
