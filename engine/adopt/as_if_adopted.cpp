@@ -30,7 +30,12 @@ void mark_machine(const FoundCluster& cluster, const FoundNode& node, const Clus
   machine->name = wanted.name;
   machine->dhcp_address = node.address;
   machine->mark = mark_after_adoption(cluster, node, spec, wanted);
-  host.disks.push_back({wanted.name, machine->disk_path, node.disk_gib, machine->id, true, machine->mark});
+  host.disks.push_back({.node = wanted.name,
+                        .path = machine->disk_path,
+                        .size_gib = node.disk_gib,
+                        .attached_to = machine->id,
+                        .was_booted = true,
+                        .mark = machine->mark});
 }
 
 /// Drops the values that Talos generates anew for each cluster. They always differ, so the difference means nothing.
@@ -60,7 +65,12 @@ KubernetesNode kubernetes_node_of(const FoundNode& node, const std::string& name
 }
 
 CredentialState credentials_of(const FoundCluster& cluster) {
-  CredentialState credentials{Presence::present, cluster.id, Presence::present, {}, Presence::present, ""};
+  CredentialState credentials{.secrets = Presence::present,
+                              .cluster_id = cluster.id,
+                              .talosconfig = Presence::present,
+                              .talosconfig_endpoints = {},
+                              .kubeconfig = Presence::present,
+                              .kubeconfig_server = ""};
   for (const FoundNode& node : cluster.nodes) {
     if (node.role == Role::control_plane) credentials.talosconfig_endpoints.push_back(node.address);
   }

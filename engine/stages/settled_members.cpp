@@ -83,7 +83,7 @@ EtcdState settled_membership(const Planning& planning, const Foundation& base, c
     auto member = std::ranges::find(settled.members, node.spec->name, &EtcdMember::node);
     if (member == settled.members.end()) {
       if (will_join(planning, base, membership, node)) {
-        settled.members.push_back({"", node.spec->name, true, false, false});
+        settled.members.push_back({.id = "", .node = node.spec->name, .healthy = true});
       }
     } else if (comes_back(planning, base, membership, node) || (member->learner && node.disk != nullptr)) {
       member->healthy = true;

@@ -27,7 +27,7 @@ struct Found {
     add("lab-worker-01", Role::worker);
     add("lab-worker-02", Role::worker);
     cluster.etcd = {.presence = Presence::present, .reason = "", .has_leader = true, .members = {}, .alarms = {}};
-    cluster.etcd.members = {{"00000000000000a1", "lab-cp-01", true, false, true}};
+    cluster.etcd.members = {{.id = "00000000000000a1", .node = "lab-cp-01", .healthy = true, .leader = true}};
   }
 
   void add(const std::string& name, Role role) {
@@ -286,7 +286,7 @@ std::vector<Obstacle> obstacles_with_ways_out() {
       {"etcd-member", "wait until", [](Found& found) { found.cluster.etcd.members[0].learner = true; }},
       {"etcd-member", "remove the member with the command above",
        [](Found& found) {
-         found.cluster.etcd.members.push_back({"00000000000000a2", "talos-old", false, false, false});
+         found.cluster.etcd.members.push_back({.id = "00000000000000a2", .node = "talos-old", .healthy = false});
        }},
       {"talos-version", "upgrade it first",
        [](Found& found) {

@@ -15,7 +15,8 @@ EtcdState etcd_of(std::string_view members) {
   for (const char kind : members) {
     const std::string name(1, static_cast<char>('a' + etcd.members.size()));
     const bool leads = kind == '+' && !etcd.has_leader;
-    etcd.members.push_back({"id-" + name, name, kind != '-', kind == 'l', leads});
+    etcd.members.push_back(
+        {.id = "id-" + name, .node = name, .healthy = kind != '-', .learner = kind == 'l', .leader = leads});
     etcd.has_leader = etcd.has_leader || leads;
   }
   return etcd;

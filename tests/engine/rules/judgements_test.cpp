@@ -254,7 +254,8 @@ ClusterSpec with_key_of_the_machine() {
 
 std::vector<Case> cases_of_the_host() {
   const Mark mark = test::converged_world(whole()).host.disks[2].mark;
-  const CreateMachine create{third, 4, 4096, "Default Switch", "", mark};
+  const CreateMachine create{
+      .target = third, .cpu_count = 4, .memory_mib = 4096, .switch_name = "Default Switch", .image = "", .mark = mark};
   return {
       {"make the disk of a control plane", third, CreateDisk{third, 20, mark}, whole()},
       {"grow the disk of a control plane", third, GrowDisk{third, disk_of_third, 40}, whole()},
@@ -285,7 +286,12 @@ std::vector<Case> cases_of_talos_and_etcd() {
       {"bootstrap etcd", third, BootstrapEtcd{"demo-cp-01"}, whole(), never_bootstrapped},
       {"bootstrap etcd a second time", third, BootstrapEtcd{"demo-cp-01"}, whole()},
       {"make secrets", third, GenerateSecrets{"demo"}, whole()},
-      {"give a new control plane its config", third, ApplyConfig{third, {}, ConfigMode::at_once, "v1.35.0", "v1.12.4"},
+      {"give a new control plane its config", third,
+       ApplyConfig{.target = third,
+                   .config = {},
+                   .mode = ConfigMode::at_once,
+                   .kubernetes_version = "v1.35.0",
+                   .talos_version = "v1.12.4"},
        whole(), new_machine},
       {"restart a control plane with a config", third, ApplyConfig{third, {}, ConfigMode::reboot}, whole()},
       {"upgrade the Talos of a control plane", third, UpgradeTalos{third, "v1.12.4", "v1.12.5", ""}, whole()},
@@ -310,7 +316,7 @@ std::vector<Case> cases_of_the_cluster() {
 std::string answer(const Case& asked, const Change* change) {
   static const Observed living = [] {
     Observed found = test::converged_world(test::small_cluster(3, 1, "cilium, metallb, traefik"));
-    found.kubernetes.routes = {{"a.local", "a", "a", 80, true}};
+    found.kubernetes.routes = {{.host = "a.local", .service_namespace = "a", .service = "a", .port = 80, .ours = true}};
     return found;
   }();
   Observed found = living;

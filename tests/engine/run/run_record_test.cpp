@@ -23,7 +23,12 @@ struct RunRecordTest : testing::Test {
   RunRecord record() const { return run_record_from(journal).value(); }
 
   Plan plan = test::starts(3, {{1, 2}});
-  std::string journal = journal_header({"lab", "2026-12-24T10:00:00Z", "tbx apply lab.yaml", 4711, "pc"}) + "\n";
+  std::string journal = journal_header({.cluster = "lab",
+                                        .started_at = "2026-12-24T10:00:00Z",
+                                        .command = "tbx apply lab.yaml",
+                                        .process = 4711,
+                                        .counted_in = "pc"}) +
+                        "\n";
 };
 
 TEST_F(RunRecordTest, TheJournalGivesTheStateOfEachStep) {

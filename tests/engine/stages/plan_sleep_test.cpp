@@ -76,7 +76,7 @@ TEST(SleepPlan, StopPlansOnlyTheStepsThatTheClusterStillNeeds) {
        {"await-address/demo-worker-01"}},
       {"a control plane joins etcd",
        [](Observed& found) {
-         found.etcd.members.push_back({"7", "demo-cp-02", true, true, false});
+         found.etcd.members.push_back({.id = "7", .node = "demo-cp-02", .healthy = true, .learner = true});
        },
        {},
        {"mark-asleep/demo unfinished-change"}},
