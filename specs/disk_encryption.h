@@ -1,4 +1,4 @@
-// What a node's patches say about the encryption of its disks.
+// Reads from a node's patches how its disks are encrypted.
 #pragma once
 
 #include "specs/cluster_spec.h"

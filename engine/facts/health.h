@@ -45,7 +45,7 @@ struct DriveHealth {
   bool is_missing = false;
   bool is_network = false;
   std::int64_t free_mib = 0;
-  std::string file_system;  ///< NTFS, ReFS, exFAT
+  std::string file_system;  ///< the file system's name: NTFS, ReFS, exFAT
   bool operator==(const DriveHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(DriveHealth, (), (letter, is_missing, is_network, free_mib, file_system))

@@ -18,7 +18,7 @@ BOOST_DESCRIBE_ENUM(ShellTrouble, none, missing, language_mode, scanner, policy,
 inline constexpr std::int64_t memory_of_windows_mib = 2048;
 
 struct WindowsHealth {
-  int edition = 0;  ///< OperatingSystemSKU
+  int edition = 0;  ///< Windows' number for the edition (OperatingSystemSKU)
   bool is_server = false;
   std::int64_t memory_mib = 0;
   std::int64_t free_memory_mib = 0;
@@ -30,8 +30,8 @@ BOOST_DESCRIBE_STRUCT(WindowsHealth, (), (edition, is_server, memory_mib, free_m
 
 struct ServiceHealth {
   std::string name;
-  std::string state;  ///< Running, Stopped
-  std::string start;  ///< Auto, Manual, Disabled
+  std::string state;  ///< the service's state: Running, Stopped
+  std::string start;  ///< the start mode: Auto, Manual, Disabled
   bool operator==(const ServiceHealth&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ServiceHealth, (), (name, state, start))
@@ -67,7 +67,7 @@ struct CardHealth {
   std::string name;
   std::string id;
   int index = 0;
-  std::string status;  ///< Up, Disconnected, Disabled
+  std::string status;  ///< the card's status: Up, Disconnected, Disabled
   bool is_physical = false;
   std::vector<std::string> addresses;  ///< such as 192.168.1.20/24
   bool operator==(const CardHealth&) const = default;

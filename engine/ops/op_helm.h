@@ -18,7 +18,7 @@ struct InstallRelease {
 };
 struct UpgradeRelease {
   std::string target;
-  std::string version = {};  ///< as in InstallRelease
+  std::string version = {};  ///< the chart's version, as in InstallRelease
   std::string describe() const;
   std::vector<std::string> steps() const;
   bool operator==(const UpgradeRelease&) const = default;

@@ -17,7 +17,7 @@ Timeline timeline_of(const Plan& plan, int parallel, const HostTimes& times) {
   constexpr ActionId nothing = ~ActionId{0};
   Schedule schedule(plan, parallel);
   Timeline timeline{std::vector<double>(plan.actions.size(), -1), estimated_seconds(plan, times), {}, 0};
-  // For each action, the action whose end let it start, as a dependency or by freeing a slot.
+  // For each action, the action that it last waited for: either a dependency, or one that freed a parallel slot.
   std::vector<ActionId> waited_for(plan.actions.size(), nothing);
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running;
   ActionId last = nothing;

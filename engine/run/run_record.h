@@ -41,7 +41,7 @@ struct RunRecord {
   int round = 0;                    ///< the number of the last round
   bool is_looking = true;           ///< the run is between two rounds
   double last_seconds = 0;          ///< when the last event came
-  double patience_seconds = 0;      ///< a live run writes its next event within this time after the last
+  double patience_seconds = 0;      ///< if no event follows the last one within this time, the run is dead
   std::optional<RunEnd> end = {};   ///< empty if the run is still going, or was killed
 
   /// The command without its arguments: "tbx apply".

@@ -38,7 +38,7 @@ struct TalosType {
 /// The releases that the table describes.
 TalosReleases described_talos_releases();
 
-/// The document without a kind, with `machine` and `cluster`.
+/// The main document of a machine config: it has no kind, and holds `machine` and `cluster`.
 const TalosType& main_talos_document();
 
 /// Returns null if no described release has such a document.

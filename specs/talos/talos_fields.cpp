@@ -13,7 +13,7 @@ namespace {
 
 using nlohmann::json;
 
-/// What the table of types says of a leaf.
+/// The facts that the table of types gives about a leaf of the config.
 struct Leaf {
   std::string_view word;    ///< the type of a scalar; empty for a mapping, or a field that no release has
   bool is_own_key = false;  ///< the user chose the key

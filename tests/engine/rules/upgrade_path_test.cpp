@@ -28,7 +28,7 @@ TEST(ReleasePath, UnchangedOrUnknownVersionsNeedNoUpgrade) {
   EXPECT_EQ(path({"", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "");
 }
 
-TEST(ReleasePath, APatchUpgradeOrAnUpgradeFromTheLatestPatchIsDirect) {
+TEST(ReleasePath, NeedsNoExtraHopWithinAMinorReleaseOrFromItsLatestPatch) {
   EXPECT_EQ(path({"v1.11.6", "v1.34.2"}, {"v1.11.7", "v1.34.2"}), "talos v1.11.7");
   EXPECT_EQ(path({"v1.12.999", "v1.35.0"}, {"v1.13.0", "v1.35.0"}), "talos v1.13.0")
       << "what runs is newer than any patch that tbx knows";
