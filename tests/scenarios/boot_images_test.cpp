@@ -1,4 +1,4 @@
-// What new machines boot from: a copy of Talos' disk image, and the ISO where they don't come up from that.
+// New machines boot from a copy of Talos' disk image, or from the ISO if they don't come up from the copy.
 #include <fmt/ranges.h>
 
 #include "tests/support/command_line.h"
@@ -19,11 +19,11 @@ class BootImages : public CommandTest {
   static std::string plan() { return in_one_line(expect(0, "plan cluster.yaml --sim w.json").out); }
 
  private:
-  /// Wherever a sentence was broken.
+  /// Joins the lines, so that a sentence is found wherever the output wraps it.
   static std::string in_one_line(const std::string& text) { return fmt::format("{}", fmt::join(words_of(text), " ")); }
 };
 
-TEST_F(BootImages, AreCopiedForEachNodeAndNothingIsInstalled) {
+TEST_F(BootImages, EachNodeGetsACopyOfTheDiskImageAndInstallsNothing) {
   write_cluster("workers: {count: 1}");
   const std::string applied = apply();
   EXPECT_TRUE(contains(applied, "download image v1.13.12-amd64.vhdx"));
@@ -31,7 +31,7 @@ TEST_F(BootImages, AreCopiedForEachNodeAndNothingIsInstalled) {
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 }
 
-TEST_F(BootImages, GiveWayToTheIsoWhereNoMachineComesUpFromThem) {
+TEST_F(BootImages, TheIsoIsUsedIfNoMachineBootsFromTheDiskImage) {
   write_cluster("workers: {count: 1}");
   expect(0, "world w.json ignore-disk-images");
   const std::string told = expect(0, "apply cluster.yaml --sim w.json --yes").err;
@@ -41,7 +41,7 @@ TEST_F(BootImages, GiveWayToTheIsoWhereNoMachineComesUpFromThem) {
   EXPECT_TRUE(contains(told, "boot lab-cp-01 from the ISO v1.13.12-amd64"));
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 
-  // The host remembers it.
+  // The host remembers that its machines need the ISO.
   write_cluster("workers: {count: 2}");
   const std::string planned = plan();
   EXPECT_TRUE(contains(planned, "lab-worker-02 installs Talos and restarts"));
@@ -49,7 +49,7 @@ TEST_F(BootImages, GiveWayToTheIsoWhereNoMachineComesUpFromThem) {
   EXPECT_FALSE(contains(expect(0, "apply cluster.yaml --sim w.json --yes").err, "after several minutes"));
 }
 
-TEST_F(BootImages, GiveWayToTheIsoThatIsThereWhereTheyCanNotBeDownloaded) {
+TEST_F(BootImages, APresentIsoIsUsedIfTheDiskImageCannotBeDownloaded) {
   write_cluster("talos: {boot: iso}, workers: {count: 1}");
   apply();
   write_cluster("workers: {count: 2}");
@@ -62,13 +62,13 @@ TEST_F(BootImages, GiveWayToTheIsoThatIsThereWhereTheyCanNotBeDownloaded) {
   EXPECT_TRUE(contains(plan(), "download image v1.13.12-amd64.vhdx")) << "the next apply tries again";
 }
 
-TEST_F(BootImages, AreTriedAgainWhereNoIsoIsThere) {
+TEST_F(BootImages, TheDownloadIsRetriedIfNoIsoIsPresent) {
   write_cluster("");
   expect(0, "world w.json fail-next download-image");
   EXPECT_FALSE(contains(expect(0, "apply cluster.yaml --sim w.json --yes").err, "ISO"));
 }
 
-TEST_F(BootImages, MayBeOlderThanTheFileWhenTheFirstConfigComes) {
+TEST_F(BootImages, ANodeMayBootAnOlderTalosThanTheFileNames) {
   write_cluster("talos: {version: v1.12.12}, kubernetes: {version: v1.34.12}");
   expect(0, "world w.json hide talos");
   expect(4, "apply cluster.yaml --sim w.json --yes");
@@ -79,18 +79,18 @@ TEST_F(BootImages, MayBeOlderThanTheFileWhenTheFirstConfigComes) {
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 }
 
-TEST_F(BootImages, AreTheIsoWhereTheFileSaysSo) {
+TEST_F(BootImages, TheIsoIsUsedIfTheFileAsksForIt) {
   write_cluster("talos: {boot: iso}");
   EXPECT_TRUE(contains(plan(), "lab-cp-01 installs Talos and restarts"));
   EXPECT_FALSE(contains(apply(), ".vhdx"));
 }
 
-TEST_F(BootImages, AreTheIsoWithASchematicWhoseImagesHaveNoPublishedChecksums) {
+TEST_F(BootImages, ASchematicBootsFromTheIsoBecauseItsImagesHaveNoChecksums) {
   write_cluster("talos: {schematic: " + std::string(64, 'a') + "}");
   EXPECT_FALSE(contains(plan(), ".vhdx"));
 }
 
-TEST_F(BootImages, AreChangedInTheMiddleWhenTheFileAsksForTheIso) {
+TEST_F(BootImages, AnUnfinishedClusterCanSwitchToTheIso) {
   write_cluster("");
   expect(0, "world w.json ignore-disk-images");
   expect(0, "world w.json at 60 fail-next start-machine");

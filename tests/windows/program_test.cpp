@@ -1,5 +1,5 @@
-// tbx.exe itself, under wine: as people on Windows use it, in a folder of their name, with files as their editors save
-// them. `make windows-test` runs these; elsewhere they are skipped.
+// These tests run tbx.exe under wine as people use it: in a folder with their name, and with files as their editors
+// save them. `make windows-test` runs these.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// In UTF-16 with a byte order mark and CR LF, as Windows PowerShell's `>` writes text.
+/// Encodes the text in UTF-16 with a byte order mark and CR LF, as Windows PowerShell's `>` writes text.
 std::string as_powershell_saves(const std::string& text) {
   std::string saved = "\xff\xfe";
   for (const char letter : text) {
@@ -33,7 +33,7 @@ class WindowsProgram : public testing::Test {
  protected:
   void SetUp() override {
     const char* program = std::getenv("TBX_WINDOWS_PROGRAM");
-    if (program == nullptr) GTEST_SKIP() << "make windows-test builds tbx.exe and names it";
+    ASSERT_NE(program, nullptr) << "make windows-test builds tbx.exe and names it";
     program_ = "Z:" + std::string(program);
     const char* prefix = std::getenv("TBX_WINE_PREFIX");
     ASSERT_NE(prefix, nullptr);
@@ -78,7 +78,7 @@ class WindowsProgram : public testing::Test {
   std::string program_;
 };
 
-TEST_F(WindowsProgram, MakesSpoilsMendsAndDestroysAClusterInTheSimulatedWorld) {
+TEST_F(WindowsProgram, TbxExeCreatesRepairsAndDestroysASimulatedCluster) {
   tbx(0, "init lab");
   write("cluster.yaml", as_powershell_saves(read("cluster.yaml")));
   tbx(2, "plan cluster.yaml --detailed-exitcode --sim w.json");
@@ -91,7 +91,7 @@ TEST_F(WindowsProgram, MakesSpoilsMendsAndDestroysAClusterInTheSimulatedWorld) {
   tbx(0, "destroy cluster.yaml --yes --sim w.json");
 }
 
-TEST_F(WindowsProgram, KeepsTheEncodingAndLineEndsOfAFileThatItEdits) {
+TEST_F(WindowsProgram, AnEditKeepsTheEncodingAndLineEndsOfTheFile) {
   tbx(0, "init lab");
   const std::string before = read("cluster.yaml");
   write("cluster.yaml", as_powershell_saves(before));
@@ -106,13 +106,13 @@ TEST_F(WindowsProgram, KeepsTheEncodingAndLineEndsOfAFileThatItEdits) {
   EXPECT_EQ(count(std::string("\r\0\n\0", 4)), std::ranges::count(before, '\n'));
 }
 
-/// Hyper-V by tbx's own scripts on a stand-in host; what runs in the machines is simulated.
+/// tbx's own scripts drive Hyper-V on a stand-in host. Talos and Kubernetes are simulated.
 class WindowsProgramOnAHost : public WindowsProgram {
  protected:
   void SetUp() override {
     if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
     WindowsProgram::SetUp();
-    if (IsSkipped()) return;
+    if (HasFatalFailure()) return;
     host_ = std::make_unique<StandInHost>(folder_ / "host");
     engine_ = std::make_unique<EnvironmentVariable>("TBX_WINE_ENGINE", (folder_ / "host" / "powershell").string());
     const fs::path bridge = fs::path(std::getenv("TBX_WINDOWS_PROGRAM")).parent_path() / "powershell.exe";
@@ -136,7 +136,7 @@ spec:
   std::unique_ptr<EnvironmentVariable> powershell_;
 };
 
-TEST_F(WindowsProgramOnAHost, GoesOnWhereAnInterruptedApplyStoppedAndComesToAnEmptyPlan) {
+TEST_F(WindowsProgramOnAHost, AnInterruptedApplyGoesOnToAnEmptyPlan) {
   tbx(130, std::string("apply cluster.yaml --yes") + simulated, 8);
   tbx(0, std::string("apply cluster.yaml --yes") + simulated);
   tbx(0, std::string("plan cluster.yaml --detailed-exitcode") + simulated);

@@ -1,4 +1,4 @@
-// Messages on their way, by the real curl, to a server on the loopback device.
+// The real curl sends messages to a server on the loopback device.
 #include "providers/messages/deliver.h"
 
 #include <gtest/gtest.h>
@@ -19,7 +19,7 @@ using nlohmann::json;
 using test::HttpReply;
 using test::HttpServer;
 
-/// Keeps what it was asked to show.
+/// A PowerShell that keeps the toasts that it was asked to show.
 class FakeWindows : public PowerShell {
  public:
   PowerShellResult ask(const PowerShellRequest& request, std::stop_token /*stop*/) override {
@@ -30,7 +30,7 @@ class FakeWindows : public PowerShell {
   std::string setting = "Enabled";
 };
 
-/// Remembers the arguments, which everybody on the machine can read.
+/// Tools that remember their arguments, which everybody on the machine can read.
 class WatchedTools : public LocalTools {
  public:
   Result<CommandOutput> run(const ToolCall& call, std::stop_token stop) override {
@@ -52,7 +52,7 @@ class Deliver : public testing::Test {
             .secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"};
   }
 
-  /// "": it arrived.
+  /// Returns the error, or an empty text if the message arrived.
   std::string outcome(const HttpReply& reply) {
     HttpServer server([&](const std::string&) { return reply; });
     return outcome_at(server.port());
@@ -67,7 +67,7 @@ class Deliver : public testing::Test {
   FakeWindows windows_;
 };
 
-TEST_F(Deliver, BringsEachFormatWholeAndShowsNoAddressToOthers) {
+TEST_F(Deliver, EachFormatArrivesWholeAndNoArgumentHoldsTheAddress) {
   HttpServer server([](const std::string&) { return test::http_status(200); });
   for (const ReceiverKind kind :
        {ReceiverKind::slack, ReceiverKind::teams, ReceiverKind::discord, ReceiverKind::ntfy, ReceiverKind::webhook}) {
@@ -101,7 +101,7 @@ HttpReply answer(int status, const std::string& headers, const std::string& body
                       body.size(), body)};
 }
 
-TEST_F(Deliver, SaysWhatToDoAboutEachRefusal) {
+TEST_F(Deliver, EachRefusalOfAServerSaysWhatToDo) {
   const struct {
     HttpReply reply;
     const char* outcome;
@@ -126,7 +126,7 @@ TEST_F(Deliver, SaysWhatToDoAboutEachRefusal) {
   EXPECT_TRUE(refused.starts_with("unreachable: 127.0.0.1 can't be reached: Failed to connect")) << refused;
 }
 
-TEST_F(Deliver, ShowsAToastAndSaysWhereTheyAreTurnedOff) {
+TEST_F(Deliver, AToastIsShownOrTheErrorSaysThatToastsAreOff) {
   const std::vector<Receiver> here{{.kind = ReceiverKind::toast, .address = "", .secret = ""}};
   EXPECT_TRUE(deliver(message_, here, {tools_, windows_}).front());
   EXPECT_EQ(windows_.shown.at(0).at("xml"), render_toast(message_));

@@ -1,4 +1,4 @@
-// The medium with container images, as another program reads it.
+// xorriso must be able to read the medium with the container images.
 #include "providers/support/images/archive_writer.h"
 
 #include <gtest/gtest.h>
@@ -17,7 +17,7 @@ class ArchiveMedium : public CommandTest {
     if (std::system("xorriso -version >/dev/null 2>&1") != 0) GTEST_SKIP() << "there is no xorriso here";
   }
 
-  /// What xorriso prints of the medium.
+  /// Returns what xorriso prints about the medium.
   static std::string seen(const std::string& words) {
     const std::string command = "xorriso -indev medium.iso " + words + " >said 2>&1";
     EXPECT_EQ(std::system(command.c_str()), 0);
@@ -25,7 +25,7 @@ class ArchiveMedium : public CommandTest {
   }
 };
 
-TEST_F(ArchiveMedium, KeepsLongNamesAndBytesAndTheLabel) {
+TEST_F(ArchiveMedium, TheMediumKeepsLongNamesContentsAndItsLabel) {
   const std::string name = "imagecache/manifests/registry.k8s.io/kube-apiserver/digest/sha256-" + std::string(64, 'a');
   write("manifest", "{}");
   write("layer", std::string(3'000'000, 'x'));
@@ -39,7 +39,7 @@ TEST_F(ArchiveMedium, KeepsLongNamesAndBytesAndTheLabel) {
   EXPECT_EQ(read("back"), read("layer"));
 }
 
-TEST_F(ArchiveMedium, IsNotFilledUpWhereItWasStopped) {
+TEST_F(ArchiveMedium, ACancelledMediumIsNotFilledUp) {
   write("layer", "");
   std::filesystem::resize_file("layer", 200'000'000);
   std::stop_source stop;
@@ -51,7 +51,7 @@ TEST_F(ArchiveMedium, IsNotFilledUpWhereItWasStopped) {
   EXPECT_LT(std::filesystem::file_size("lab.cpio"), 5'000'000U);
 }
 
-TEST_F(ArchiveMedium, SaysWhereItsFilesAreGatheredBeforeItIsWritten) {
+TEST_F(ArchiveMedium, AnErrorNamesTheFolderWhereFilesAreGathered) {
   const EnvironmentVariable temporary("TMPDIR", "/is-not-there");
   write("layer", "x");
   ArchiveWriter medium("medium.iso", ArchiveWriter::Format::iso9660, "TALOS_IMAGES");
@@ -63,7 +63,7 @@ TEST_F(ArchiveMedium, SaysWhereItsFilesAreGatheredBeforeItIsWritten) {
       "folder needs as much free space as the finished file takes. To use another folder, set TMPDIR");
 }
 
-TEST_F(ArchiveMedium, SaysWhichFileCannotBeRead) {
+TEST_F(ArchiveMedium, AnErrorNamesTheFileThatCannotBeRead) {
   ArchiveWriter medium("medium.iso", ArchiveWriter::Format::iso9660, "TALOS_IMAGES");
   const auto written = medium.add_file("a", "is-not-there", {});
   ASSERT_FALSE(written);
