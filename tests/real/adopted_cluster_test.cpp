@@ -8,7 +8,7 @@
 #include "specs/versions/versions.h"
 #include "tests/support/fakes/downloads/boot_images.h"
 #include "tests/support/lab/lab.h"
-#include "tests/support/lab/whole_stack.h"
+#include "tests/real/support/whole_stack.h"
 #include "tests/support/texts/words.h"
 
 namespace tbx::test {

@@ -4,7 +4,7 @@
 
 #include "specs/embedded.h"
 #include "specs/versions/versions.h"
-#include "tests/support/lab/real_talos.h"
+#include "tests/real/support/real_talos.h"
 
 namespace tbx::test {
 namespace {

@@ -3,7 +3,7 @@
 // (tests/lab/programs/remote).
 #include <fmt/format.h>
 
-#include "tests/support/lab/real_talos.h"
+#include "tests/real/support/real_talos.h"
 
 namespace tbx::test {
 namespace {

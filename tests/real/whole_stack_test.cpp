@@ -4,7 +4,7 @@
 
 #include "specs/embedded.h"
 #include "tests/support/lab/lab.h"
-#include "tests/support/lab/whole_stack.h"
+#include "tests/real/support/whole_stack.h"
 
 namespace tbx::test {
 namespace {

@@ -5,8 +5,8 @@
 #include "providers/support/http/http_probe.h"
 #include "specs/embedded.h"
 #include "tests/support/lab/lab.h"
-#include "tests/support/lab/outside.h"
-#include "tests/support/lab/whole_stack.h"
+#include "tests/real/support/outside.h"
+#include "tests/real/support/whole_stack.h"
 
 namespace tbx::test {
 namespace {

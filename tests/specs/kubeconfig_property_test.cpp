@@ -14,7 +14,7 @@
 #include "specs/edit/kubeconfig_text.h"
 #include "specs/text/encoding.h"
 #include "tests/support/command_line.h"
-#include "tests/support/lab/real_tool.h"
+#include "tests/real/support/real_tool.h"
 #include "tests/support/property.h"
 #include "tests/support/texts/edited_text.h"
 

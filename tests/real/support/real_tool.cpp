@@ -1,4 +1,4 @@
-#include "tests/support/lab/real_tool.h"
+#include "tests/real/support/real_tool.h"
 
 #include <filesystem>
 

@@ -1,4 +1,4 @@
-#include "tests/support/lab/outside.h"
+#include "tests/real/support/outside.h"
 
 #include <filesystem>
 #include <sstream>

@@ -10,7 +10,7 @@
 #include "specs/base/sha256.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/http_server.h"
-#include "tests/support/lab/real_tool.h"
+#include "tests/real/support/real_tool.h"
 
 namespace tbx::test {
 namespace {

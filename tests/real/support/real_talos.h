@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "tests/support/lab/background_program.h"
-#include "tests/support/lab/outside.h"
-#include "tests/support/lab/whole_stack.h"
+#include "tests/real/support/outside.h"
+#include "tests/real/support/whole_stack.h"
 
 namespace tbx::test {
 

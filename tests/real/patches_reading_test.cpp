@@ -7,7 +7,7 @@
 #include "specs/base/json_as_yaml.h"
 #include "specs/patches/patch_rules.h"
 #include "tests/support/environment_variable.h"
-#include "tests/support/lab/real_tool.h"
+#include "tests/real/support/real_tool.h"
 #include "tests/support/lab/sim_lab.h"
 #include "tests/support/worlds/spec_text.h"
 

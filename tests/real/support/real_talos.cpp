@@ -1,4 +1,4 @@
-#include "tests/support/lab/real_talos.h"
+#include "tests/real/support/real_talos.h"
 
 #include <algorithm>
 #include <cctype>
