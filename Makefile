@@ -7,7 +7,7 @@ export JOBS
 configure = cmake --preset $(1) $(if $(wildcard build/$(1)/CMakeCache.txt),,-DTBX_UNITY=ON)
 
 .PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test windows-unit-test test test-host proof asan tsan clang benchmark \
-  lab whole real published lint format clean packages test-packages powershell-engine package-packages windows-packages clang-packages build-release
+  lab whole real published lint format clean packages test-packages powershell-engine package-packages windows-packages clang-packages real-tools
 
 demo: program
 	@scripts/demo.sh build/release/tbx
@@ -45,12 +45,8 @@ test-host: test-packages powershell-engine
 	@$(call build,release,tbx_host_tests)
 	scripts/run_tests.sh build/release/tbx_host_tests 16
 
-build-release: test-packages powershell-engine
-	@$(call build,release,tbx_tests tbx_lab_tests)
-
 proof: program
 	scripts/proof.sh build/release/tbx
-	scripts/lab_tools.sh default recording
 	$(MAKE) whole lab real asan
 	scripts/boot_disk_image.sh build/release
 	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='*KilledOnAHost.*'
@@ -66,40 +62,39 @@ clang: test-packages clang-packages
 	@$(call build,clang-release,tbx_tests)
 	scripts/run_tests.sh build/clang-release/tbx_tests
 
-# The real tools against the lab: its own tests, then the scenarios, JOBS at once, for LAB_MINUTES (0: all of them). Without
-# Go it says how to get it, and is no failure.
-LAB_MINUTES ?= 0
-lab:
-	@scripts/lab_tools.sh; case $$? in \
-	0) $(MAKE) build-release && (cd tests/lab && CGO_ENABLED=0 nice -n 10 go test -exec "$(CURDIR)/scripts/loopback_only.sh" -trimpath -count=1 -timeout 20m ./...) && \
-	   LAB_JOBS=$(JOBS) scripts/lab_scenarios.sh build/release/tbx_tests $(LAB_MINUTES) ;; \
-	77) ;; \
-	*) exit 1 ;; esac
+# $(call scenarios,PROGRAM,FILTER): runs tests against the lab. A skipped one fails.
+scenarios = scripts/lab_scenarios.sh build/release/$(1) $(if $(2),'$(2)')
 
-# Nothing simulated by tbx: its scripts in a PowerShell engine, the real tools, and HTTP by host name. WHOLE names the stories.
+# The real tools against the lab: the lab's own tests, the scenarios of the simulated world, and the tests that ask a tool.
+lab: test-packages
+	scripts/lab_tools.sh lab
+	@$(call build,release,tbx_tests tbx_lab_tests)
+	scripts/lab_tools.sh go test -exec "$(CURDIR)/scripts/loopback_only.sh" -vet=off -count=1 -timeout 20m ./...
+	LAB_JOBS=$(JOBS) $(call scenarios,tbx_tests)
+	LAB_JOBS=$(JOBS) $(call scenarios,tbx_lab_tests,-WholeStack*:RealTalos.*:PublishedTalos.*)
+
+# Nothing simulated by tbx: its scripts in a PowerShell engine, the real tools, and HTTP by host name. WHOLE chooses scenarios.
+# Those whose names begin with Sandbox need only ready-made tools.
 WHOLE ?= *
-whole:
-	@scripts/lab_tools.sh; case $$? in \
-	0) $(MAKE) build-release && scripts/lab_scenarios.sh build/release/tbx_tests 0 'WholeStack*.$(WHOLE)' ;; \
-	77) ;; \
-	*) exit 1 ;; esac
+whole: test-packages powershell-engine
+	scripts/lab_tools.sh $(if $(filter Sandbox%,$(WHOLE)),sandbox,whole)
+	@$(call build,release,tbx_lab_tests)
+	$(call scenarios,tbx_lab_tests,WholeStack*.$(WHOLE))
 
-# The same with real Talos nodes: QEMU runs the machines, from a disk image that is made of public packages. REAL names the stories.
+# The same with real Talos nodes: QEMU runs the machines, from a disk image that is made of public packages. REAL chooses scenarios.
 REAL ?= *
-real:
-	@scripts/lab_tools.sh default real; case $$? in \
-	0) $(MAKE) build-release && TBX_LONGEST_SCENARIO=3600 scripts/lab_scenarios.sh build/release/tbx_tests 0 'RealTalos.$(REAL)' ;; \
-	77) ;; \
-	*) exit 1 ;; esac
+real: real-tools
+	TBX_LONGEST_SCENARIO=3600 $(call scenarios,tbx_lab_tests,RealTalos.$(REAL))
 
 # The same with what the public registries and chart repositories have. The VMs share the network of this machine, in which this
 # sets up NAT: it is for a machine or a container that is thrown away afterwards, with KVM and 16 GB of memory.
-published:
-	@scripts/lab_tools.sh default real; case $$? in \
-	0) scripts/install_packages.sh nat && $(MAKE) build-release && TBX_TESTS_NETWORK=host TBX_LONGEST_SCENARIO=5400 \
-	   scripts/lab_scenarios.sh build/release/tbx_tests 0 'PublishedTalos.$(REAL)' ;; \
-	77) ;; \
-	*) exit 1 ;; esac
+published: real-tools
+	@scripts/install_packages.sh nat
+	TBX_TESTS_NETWORK=host TBX_LONGEST_SCENARIO=5400 $(call scenarios,tbx_lab_tests,PublishedTalos.$(REAL))
+
+real-tools: test-packages powershell-engine
+	scripts/lab_tools.sh real
+	@$(call build,release,tbx_lab_tests)
 
 # tbx.exe, compiled on Debian: build/windows-x64/tbx.exe and build/windows-arm64/tbx.exe.
 windows: windows-x64 windows-arm64

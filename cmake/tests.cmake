@@ -97,6 +97,12 @@ if(NOT WIN32)
   tbx_test_program(tbx_lab_tests tests/real)      # need the real tools, or QEMU
   tbx_test_program(tbx_wine_tests tests/windows)  # need tbx.exe and wine
 
+  tbx_sources(real_support tests/real/support)
+  if(TBX_UNITY)
+    tbx_unite(real_support real_support ${real_support})
+  endif()
+  target_sources(tbx_lab_tests PRIVATE ${real_support})
+
   # The rules of the source tree are a linter, and need nothing of tbx.
   tbx_sources(tidy_sources tests/tidy)
   add_executable(tbx_tidy_tests EXCLUDE_FROM_ALL ${tidy_sources} tests/support/places.cpp)

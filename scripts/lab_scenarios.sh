@@ -9,6 +9,7 @@ cd "$(dirname "$0")/.."
 tests=$1
 two_worlds='*Example.*:Edit.*:*SpoiltWorld.*:WorldInTheWay.*:HiddenSystem.*:Change.*:ControlPlanes.*:ASingleControlPlane.*'
 two_worlds+=':MovedAddresses*:Never.*:Upgrade*:PatchedCluster.*:ClusterWithValues.*:*TalosRelease*.*'
+two_worlds+=':ConfigMerge.*:PatchFile.*'  # these compare tbx's patching with talosctl's
 filter=${2:-$two_worlds}
 longest_scenario=${TBX_LONGEST_SCENARIO:-900}  # seconds
 TBX_LAB_BIN=$(scripts/lab_tools.sh print)

@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Puts the real tools, and the lab's own programs, into a cache folder outside the tree. Prints nothing when all are there.
-# usage: scripts/lab_tools.sh SET… | print
+# usage: scripts/lab_tools.sh SET… | print | go COMMAND [ARGUMENT…]
 #   sandbox   the lab, and ready-made tools from conda-forge: talosctl 1.12, kubectl, helm, Kubernetes' servers and etcd
 #   whole     the same, talosctl 1.13, and the proxy that stands in for the internet
 #   lab       the same, and talosctl 1.11 and 1.14
 #   real      the tools of `whole`, a disk image of Talos, and what its VMs need: see tests/lab/README.md
 #   print     only prints the folder of the programs, $TBX_LAB_TOOLS/bin
+#   go        runs `go test` or `go vet` in tests/lab with the lab's flags, so that the compiled libraries are reused
 # Each program is stored as NAME-VERSION, and NAME is a link to it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,7 +28,7 @@ kubernetes-node-1.34.3-h6950dcc_0.conda d1f62e267993e810823d9feecd9937b0295115d2
 traefik-3.7.1-h1266ff2_0.conda 3b807f754028a8c3df7e3f3abc88c441b33dc6d85601ec14faaca91b106a448a traefik'
 
 # Go's cache shares a package only between builds with equal flags, so there are only two sets of flags.
-# Programs that mostly wait are not optimized, which compiles faster. `make lab` builds the lab's tests the same way.
+# Programs that mostly wait are not optimized, which compiles faster.
 unoptimized=('-gcflags=all=-N -l -dwarf=false')
 optimized=(-gcflags=all=-dwarf=false '-tags=tcell_minimal,grpcnotrace,no_btrfs,no_zfs,no_devmapper,no_aufs')
 
@@ -183,6 +184,9 @@ if [[ $* == print ]]; then
 fi
 (($#)) || fail "name a set of tools: sandbox, whole, lab or real"
 need_go
+if [[ $1 == go ]]; then
+  CGO_ENABLED=0 GOGC=400 exec go -C tests/lab "$2" -trimpath "${unoptimized[@]}" "${@:3}"
+fi
 mkdir -p "$bin"
 exec {lock}>"$cache/lock"  # two runs would write the same files
 flock "$lock"

@@ -10,7 +10,7 @@
 namespace tbx {
 namespace {
 
-/// The release of helm that the lab's scenarios run (tests/lab/tools/helm/go.mod). A test keeps the two equal.
+/// The lab's scenarios run this minor release of helm (scripts/lab_tools.sh). A test keeps the two equal.
 Version tried_helm_version() { return {4, 1, 4, ""}; }
 
 Version version_of(const std::string& text) { return parse_version(text).value_or(Version{}); }

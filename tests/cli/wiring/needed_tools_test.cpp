@@ -1,5 +1,6 @@
 #include "cli/wiring/needed_tools.h"
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -46,9 +47,9 @@ TEST(NeededTools, KubectlIsWithinOneMinorReleaseOfKubernetes) {
 TEST(NeededTools, TheBestHelmIsTheReleaseThatTheLabRuns) {
   const NeededTool helm = needed_tools(cluster("v1.13.12")).at(2);
   EXPECT_EQ(range_text(helm.fitting), "3.18 or newer");
-  std::ifstream stream(test::source_root() + "/tests/lab/tools/helm/go.mod");
-  const std::string modules{std::istreambuf_iterator<char>(stream), {}};
-  EXPECT_NE(modules.find("helm.sh/helm/v4 " + format_version(helm.best) + " "), std::string::npos);
+  std::ifstream stream(test::source_root() + "/scripts/lab_tools.sh");
+  const std::string script{std::istreambuf_iterator<char>(stream), {}};
+  EXPECT_NE(script.find(fmt::format("kubernetes-helm-{}.{}.", helm.best.major, helm.best.minor)), std::string::npos);
 }
 
 }  // namespace
