@@ -97,11 +97,11 @@ TEST_F(RealTalos, KeepsItsClusterWhenItsVmIsDeleted) {
 TEST_F(RealTalos, TakesTheNextReleaseOfKubernetes) {
   write_cluster();
   converge_in_time();
-  write("cluster.yaml", replaced(read("cluster.yaml"), "v1.35.4", "v1.35.5"));
+  write("cluster.yaml", replaced(read("cluster.yaml"), "v1.34.3", "v1.34.4"));
   converge_in_time();
-  EXPECT_TRUE(contains(answer_of_kubernetes({"version"}), "Server Version: v1.35.5"));
+  EXPECT_TRUE(contains(answer_of_kubernetes({"version"}), "Server Version: v1.34.4"));
   EXPECT_EQ(answer_of_kubernetes({"get", "nodes", "-o", "jsonpath={.items[*].status.nodeInfo.kubeletVersion}"}),
-            "v1.35.5");
+            "v1.34.4");
 }
 
 // What tbx fetch put on the medium is all that there is, but for the network of the pods, which no cluster brings here.

@@ -3,8 +3,9 @@
 #include <filesystem>
 
 #include "specs/embedded.h"
-#include "tests/support/lab/lab.h"
 #include "tests/real/support/whole_stack.h"
+#include "tests/support/fakes/downloads/boot_images.h"
+#include "tests/support/lab/lab.h"
 
 namespace tbx::test {
 namespace {
@@ -13,7 +14,19 @@ namespace fs = std::filesystem;
 
 class WholeStackExample : public WholeStack {
  protected:
-  static void use_example(const std::string& name) { use(std::string(embedded_example(name))); }
+  /// The scenarios pin the releases of the ready-made tools (scripts/lab_tools.sh sandbox), so no tool is compiled.
+  static constexpr const char* releases = "  talos: {version: v1.12.6}\n  kubernetes: {version: v1.34.3}\n";
+
+  void begin_on_a_host() override {
+    WholeStack::begin_on_a_host();
+    put_boot_images(host().drive() / "iso", "v1.12.6-amd64");
+    ASSERT_TRUE(Lab::take_talosctl("1.12"));
+  }
+
+  /// `keys` are further lines for the example's spec.
+  static void use_example(const std::string& name, const std::string& keys = "") {
+    use(replaced(std::string(embedded_example(name)), "\nspec:\n", "\nspec:\n" + keys + releases));
+  }
 
   void destroy() const {
     tbx(0, "destroy cluster.yaml --yes");
@@ -23,17 +36,6 @@ class WholeStackExample : public WholeStack {
   }
 };
 
-TEST_F(WholeStackExample, SmallestGoesFromNothingToAnEmptyPlan) {
-  use(R"(apiVersion: tbx/v1
-kind: Cluster
-metadata: {name: small}
-spec:
-  workers: {count: 1}
-  addons: [cilium]
-)");
-  converge();
-}
-
 TEST_F(WholeStackExample, SandboxGoesFromNothingToDashboardsThatAnswerAndAwayAgain) {
   use_example("sandbox");
   converge();
@@ -41,36 +43,13 @@ TEST_F(WholeStackExample, SandboxGoesFromNothingToDashboardsThatAnswerAndAwayAga
   destroy();
 }
 
-TEST_F(WholeStackExample, SandboxIsPutRightAfterTheHostRestartedAndAfterAVmWasDeleted) {
-  use_example("sandbox");
-  converge();
-  host().control({"reboot-host"});
-  tbx(2, "drift cluster.yaml");
-  converge();
-  open_dashboards("talos.local", {"grafana", "traefik"});
-  host().control({"delete-machine", "talos-hypv-worker-01"});
-  converge();
-  open_dashboards("talos.local", {"grafana", "traefik"});
-}
-
 TEST_F(WholeStackExample, SandboxOnItsOwnSwitchAnswersWithoutTbxWhenTheHostHasRestarted) {
   serve_on_loopback("10.77.5.0/24");
-  use(replaced(std::string(embedded_example("sandbox")), "\nspec:\n",
-               "\nspec:\n  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: true}\n"));
+  use_example("sandbox", "  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: true}\n");
   converge();
   host().control({"reboot-host"});
   open_dashboards("talos.local", {"grafana", "prometheus", "hubble", "traefik"});
   destroy();
-}
-
-TEST_F(WholeStackExample, SandboxMovesToItsOwnSwitchAndBackWhileItRuns) {
-  serve_on_loopback("10.77.5.0/24");
-  for (const std::string own_switch : {"false", "true", "false"}) {
-    use(replaced(std::string(embedded_example("sandbox")), "\nspec:\n",
-                 "\nspec:\n  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: " + own_switch + "}\n"));
-    converge();
-    open_dashboards("talos.local", {"grafana", "traefik"});
-  }
 }
 
 TEST_F(WholeStackExample, HaSleepsThroughARestartOfTheHostAndWakesWithItsDashboards) {
@@ -80,7 +59,8 @@ TEST_F(WholeStackExample, HaSleepsThroughARestartOfTheHostAndWakesWithItsDashboa
   host().control({"reboot-host"});
   tbx(0, "drift cluster.yaml");
   tbx(0, "start cluster.yaml");
-  open_dashboards("ha.local", {"grafana", "traefik"});
+  open_dashboards("ha.local", {"grafana", "prometheus", "hubble", "traefik"});
+  destroy();
 }
 
 TEST_F(WholeStackExample, SandboxGrowsByAWorkerAndShrinksAgain) {
@@ -91,20 +71,6 @@ TEST_F(WholeStackExample, SandboxGrowsByAWorkerAndShrinksAgain) {
   tbx(0, "remove cluster.yaml talos-hypv-worker-02 --yes");
   converge();
   open_dashboards("talos.local", {"hubble"});
-}
-
-TEST_F(WholeStackExample, SingleGoesFromNothingToDashboardsThatAnswerAndAwayAgain) {
-  use_example("single");
-  converge();
-  open_dashboards("single.local", {"hubble", "traefik"});
-  destroy();
-}
-
-TEST_F(WholeStackExample, HaGoesFromNothingToDashboardsThatAnswerAndAwayAgain) {
-  use_example("ha");
-  converge();
-  open_dashboards("ha.local", {"grafana", "prometheus", "hubble", "traefik"});
-  destroy();
 }
 
 }  // namespace

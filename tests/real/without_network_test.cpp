@@ -4,9 +4,9 @@
 
 #include "providers/support/http/http_probe.h"
 #include "specs/embedded.h"
-#include "tests/support/lab/lab.h"
 #include "tests/real/support/outside.h"
 #include "tests/real/support/whole_stack.h"
+#include "tests/support/lab/lab.h"
 
 namespace tbx::test {
 namespace {
@@ -21,7 +21,7 @@ class WholeStackFromABundle : public WholeStack {
   }
   void begin_on_a_host() override { begin_on_a_bare_host("host"); }
 
-  /// Of what the first one had, it has the cluster's file and the bundle.
+  /// The second machine has only the cluster file and the bundle of the first.
   void move_to_another_machine() {
     fs::remove_all("_out");
     ::setenv("XDG_DATA_HOME", fs::absolute("data-of-the-other").c_str(), 1);
@@ -31,15 +31,17 @@ class WholeStackFromABundle : public WholeStack {
   }
 };
 
-TEST(AttemptsToGoOut, AreCountedByTheKernel) {
+TEST(AttemptsToGoOut, TheKernelCountsAnAttemptToLeaveLoopback) {
   if (std::getenv("TBX_LOOPBACK_ONLY") == nullptr) GTEST_SKIP() << "there is a network: scripts/loopback_only.sh";
   const std::int64_t before = attempts_to_go_out();
   EXPECT_EQ(probe_http({{"192.0.2.1", 80, "example.com", "/"}}, 1).front().detail.find("HTTP"), std::string::npos);
   EXPECT_GT(attempts_to_go_out(), before);
 }
 
-TEST_F(WholeStackFromABundle, SandboxGoesFromNothingToDashboardsThatAnswerWithoutOneRequestOutside) {
-  use_published(std::string(embedded_example("sandbox")));
+TEST_F(WholeStackFromABundle, BundleBuildsTheSandboxWithoutOneRequestOutside) {
+  // The lab's kubectl is 1.34, and tbx accepts only a kubectl that fits the cluster.
+  use_published(
+      replaced(std::string(embedded_example("sandbox")), "\nspec:\n", "\nspec:\n  kubernetes: {version: v1.34.3}\n"));
   {
     const Outside outside;
     tbx(0, "fetch cluster.yaml --bundle sandbox.cpio");

@@ -120,7 +120,7 @@ kind: Cluster
 metadata: {{name: real}}
 spec:
   talos: {{version: v1.13.0}}
-  kubernetes: {{version: v1.35.4}}
+  kubernetes: {{version: v1.34.3}}
   deadlines: {{await-address: 30m, await-talos: 30m, await-etcd-member: 30m, await-api: 30m, await-node: 30m}}
   patches:
     - machine: {{registries: {{mirrors: {{"*": {{endpoints: ["http://203.0.113.5"], skipFallback: true}}}}}}}}
