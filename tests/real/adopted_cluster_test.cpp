@@ -6,9 +6,9 @@
 
 #include "providers/support/tools/local_tools.h"
 #include "specs/versions/versions.h"
+#include "tests/real/support/whole_stack.h"
 #include "tests/support/fakes/downloads/boot_images.h"
 #include "tests/support/lab/lab.h"
-#include "tests/real/support/whole_stack.h"
 #include "tests/support/texts/words.h"
 
 namespace tbx::test {

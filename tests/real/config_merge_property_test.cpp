@@ -168,7 +168,7 @@ void expect_the_same(std::vector<json> patches) {
 }
 
 TEST(ConfigMerge, OfRandomPatchesIsWhatTalosMakesOfThem) {
-  if (!has_real_talosctl()) GTEST_SKIP() << "there is no talosctl: scripts/lab_tools.sh makes one";
+  if (!has_real_talosctl()) GTEST_SKIP() << "the real tools are not asked for: make lab";
   check_slow_property(rc::detail::toProperty([] {
     std::vector<json> patches;
     const int count = *rc::gen::inRange(1, 20);

@@ -8,9 +8,9 @@
 
 #include "providers/support/tools/local_tools.h"
 #include "specs/base/sha256.h"
+#include "tests/real/support/real_tool.h"
 #include "tests/support/command_line.h"
 #include "tests/support/fakes/http_server.h"
-#include "tests/real/support/real_tool.h"
 
 namespace tbx::test {
 namespace {

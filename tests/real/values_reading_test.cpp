@@ -6,8 +6,8 @@
 #include "providers/support/tools/local_tools.h"
 #include "specs/base/json_as_yaml.h"
 #include "specs/text/document.h"
-#include "tests/support/environment_variable.h"
 #include "tests/real/support/real_tool.h"
+#include "tests/support/environment_variable.h"
 #include "tests/support/lab/sim_lab.h"
 
 namespace tbx::test {

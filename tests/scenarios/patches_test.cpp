@@ -134,15 +134,8 @@ TEST(PatchFile, OfAHomeLabSettlesWithOneApply) {
     SimLab lab(spec_with({{"patch.yaml", file.text}}, "patch.yaml"));
     EXPECT_EQ(lab.converge().exit_code, ExitCode::done);
     EXPECT_EQ(kinds_of(lab.plan()), Lines{});
-  }
-}
-
-TEST(PatchFile, OfAHomeLabIsWhatANodeReports) {
-  if (!has_real_talosctl()) GTEST_SKIP() << "there is no talosctl: scripts/lab_tools.sh makes one";
-  for (const PatchFile& file : patch_files) {
-    SCOPED_TRACE(file.about);
-    const ClusterSpec spec = spec_with({{"patch.yaml", file.text}}, "patch.yaml");
-    for (const NodeSpec& node : spec.nodes) EXPECT_EQ(wanted_and_reported(spec, node).differences, Lines{});
+    if (!has_real_talosctl()) continue;  // `make lab` also compares with the config that talosctl makes
+    for (const NodeSpec& node : lab.spec.nodes) EXPECT_EQ(wanted_and_reported(lab.spec, node).differences, Lines{});
   }
 }
 

@@ -36,9 +36,7 @@ class TalosReleases : public CommandTest {
 
 class TalosRelease : public TalosReleases, public testing::WithParamInterface<Release> {
  protected:
-  void SetUp() override {
-    if (!take_talosctl(GetParam().minor)) GTEST_SKIP() << "not built: scripts/lab_tools.sh recording";
-  }
+  void SetUp() override { ASSERT_TRUE(take_talosctl(GetParam().minor)) << "make lab builds that talosctl"; }
 };
 
 TEST_P(TalosRelease, IsCreatedScaledAndScaledBack) {
@@ -68,10 +66,10 @@ INSTANTIATE_TEST_SUITE_P(Each, TalosRelease,
                          });
 
 TEST_F(TalosReleases, AreReachedOneAfterTheOtherEachWithATalosctlThatKnowsIt) {
-  if (!take_talosctl("1.13")) GTEST_SKIP() << "not built: scripts/lab_tools.sh recording";
+  ASSERT_TRUE(take_talosctl("1.13")) << "make lab builds that talosctl";
   converge(spec_of("v1.12.12"));
   converge(spec_of("v1.13.12"));
-  if (!take_talosctl("1.14")) GTEST_SKIP() << "not built: scripts/lab_tools.sh recording";
+  ASSERT_TRUE(take_talosctl("1.14")) << "make lab builds that talosctl";
   converge(spec_of("v1.14.8"));
 }
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "tests/support/lab/background_program.h"
 #include "tests/real/support/outside.h"
 #include "tests/real/support/whole_stack.h"
+#include "tests/support/lab/background_program.h"
 
 namespace tbx::test {
 

@@ -5,10 +5,10 @@
 
 namespace tbx::test {
 
-/// The program that scripts/lab_tools.sh built, or the one in the PATH; empty where there is none.
+/// Returns the path of one of the lab's tools, or an empty text if TBX_LAB_BIN is not set.
 std::string real_tool(const std::string& name);
 
-/// Why a test is skipped then.
-inline constexpr const char* no_real_tool = "it is not there: scripts/lab_tools.sh builds it";
+/// The reason for skipping a test without the lab.
+inline constexpr const char* no_real_tool = "the real tools are not asked for: make lab";
 
 }  // namespace tbx::test

@@ -1,5 +1,5 @@
-#include "tests/support/fakes/downloads/boot_images.h"
 #include "tests/real/support/whole_stack.h"
+#include "tests/support/fakes/downloads/boot_images.h"
 
 #include <cstdlib>
 #include <filesystem>

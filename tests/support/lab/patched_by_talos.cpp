@@ -2,7 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
@@ -14,6 +13,7 @@
 #include "providers/talos/parse/parse_machine_config.h"
 #include "specs/secrets/mask.h"
 #include "tests/support/environment_variable.h"
+#include "tests/support/lab/background_program.h"
 #include "tests/support/lab/sim_lab.h"
 #include "tests/support/worlds/converged_world.h"
 #include "tests/support/worlds/recorded.h"
@@ -24,14 +24,6 @@ namespace {
 
 using nlohmann::json;
 
-std::filesystem::path real_talosctl() {
-  const char* lab = std::getenv("TBX_LAB_BIN");
-  const char* home = std::getenv("HOME");
-  std::filesystem::path folder =
-      lab != nullptr ? lab : std::string(home == nullptr ? "" : home) + "/.cache/tbx-lab-tools/bin";
-  return folder / "talosctl";
-}
-
 const FingerprintKey key = fingerprint_key_from("the cluster's secret");
 
 PatchedConfig patched_for(const ClusterSpec& spec, const NodeSpec& node) {
@@ -41,7 +33,7 @@ PatchedConfig patched_for(const ClusterSpec& spec, const NodeSpec& node) {
 
 }  // namespace
 
-bool has_real_talosctl() { return std::filesystem::exists(real_talosctl()); }
+bool has_real_talosctl() { return !lab_programs().empty(); }
 
 std::vector<json> patched_by_talos(const std::string& config, const std::vector<json>& patches) {
   TemporaryFolder folder;
@@ -54,7 +46,7 @@ std::vector<json> patched_by_talos(const std::string& config, const std::vector<
     std::string file = write(fmt::format("patch-{}.yaml", call.arguments.size()), patch.dump());
     call.arguments.insert(call.arguments.end(), {"-p", "@" + file});
   }
-  EnvironmentVariable program("TBX_TALOSCTL", real_talosctl().string());
+  EnvironmentVariable program("TBX_TALOSCTL", (lab_programs() / "talosctl").string());
   auto output = LocalTools().run(call);
   if (!output || output->exit_code != 0) {
     ADD_FAILURE() << (output ? output->err : output.error().message) << json(patches).dump();

@@ -9,7 +9,7 @@
 
 namespace tbx::test {
 
-/// Whether there is a talosctl: in TBX_LAB_BIN, or where scripts/lab_tools.sh has put it.
+/// Whether the real talosctl is asked for. `make lab` does that by setting TBX_LAB_BIN.
 bool has_real_talosctl();
 
 /// `talosctl machineconfig patch`, with a document for each patch. Fails the test and gives nothing where it refuses.
