@@ -41,7 +41,7 @@ class WholeStackAdoption : public WholeStack {
     return nlohmann::json::parse(read(host().state_file())).at("leases").at(started_++).at("ip");
   }
 
-  /// `options`: for talosctl gen config.
+  /// Makes a cluster as a user's script would. `options` go to talosctl gen config.
   void make_cluster(const std::string& control_plane_vm, const std::string& worker_vm, const std::string& options) {
     const std::string control_plane = start_vm(control_plane_vm);
     const std::string worker = start_vm(worker_vm);
@@ -67,7 +67,7 @@ class WholeStackAdoption : public WholeStack {
   }
   static void edit(const std::string& from, const std::string& to) { write(file, replaced(read(file), from, to)); }
 
-  /// Nothing is left to do. The nodes keep their names and don't restart.
+  /// Adopts the cluster. Expects an empty plan, and that the nodes keep their names and don't restart.
   static void adopt() {
     const std::string nodes = "get nodes --output jsonpath={.items[*].metadata.name}{.items[*].status.nodeInfo.bootID}";
     const std::string before = kubectl(nodes);
@@ -77,7 +77,7 @@ class WholeStackAdoption : public WholeStack {
   }
 
   void grow_upgrade_shrink_and_destroy() const {
-    const std::string old_release = "v1.13.0";  // talosctl installs its own
+    const std::string old_release = "v1.13.0";  // talosctl installs its own release
     put_boot_images(host().drive() / "iso", old_release + "-amd64");
     edit("  protect: true", "  hyperv: {isoPath: 'C:\\iso'}\n  protect: false");
     tbx(0, std::string("scale ") + file + " worker=2");
@@ -96,10 +96,10 @@ class WholeStackAdoption : public WholeStack {
   }
 
  private:
-  std::size_t started_ = 0;  ///< VMs
+  std::size_t started_ = 0;  ///< the number of VMs started so far
 };
 
-TEST_F(WholeStackAdoption, OfAClusterWithFlannelGeneratedHostNamesAndAMirror) {
+TEST_F(WholeStackAdoption, AdoptsAClusterWithFlannelGeneratedHostNamesAndAMirror) {
   write("own.yaml", "machine: {registries: {mirrors: {docker.io: {endpoints: ['http://mirror']}}}}\n");
   make_cluster("old-cp-01", "old-worker-01", "--config-patch @own.yaml");
   await_two_nodes();
@@ -109,7 +109,7 @@ TEST_F(WholeStackAdoption, OfAClusterWithFlannelGeneratedHostNamesAndAMirror) {
   grow_upgrade_shrink_and_destroy();
 }
 
-TEST_F(WholeStackAdoption, OfAClusterWithCiliumAndVmsOfAnyNameLeavesItsChartsAlone) {
+TEST_F(WholeStackAdoption, AdoptingAClusterWithCiliumLeavesItsChartsAlone) {
   write("cilium.yaml", "cluster: {network: {cni: {name: none}}, proxy: {disabled: true}}\n");
   make_cluster("master", "k8s-worker-a", "--config-patch @cilium.yaml");
   const std::string helm = "--kubeconfig _out/kubeconfig ";

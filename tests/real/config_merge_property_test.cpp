@@ -33,7 +33,7 @@ struct Field {
   const char* patch;  ///< "?" stands for the value
 };
 
-/// Of pkg/machinery/config/types in Talos 1.13.
+/// Fields from pkg/machinery/config/types in Talos 1.13.
 const std::vector<Field> fields{
     {"string", R"({"machine": {"sysctls": {"a.b": "?"}}})"},
     {"string", R"({"machine": {"sysctls": {"c": "?"}}})"},
@@ -120,14 +120,14 @@ json any_patch() {
   return patch;
 }
 
-/// Without what Talos writes for a field that nobody set.
+/// Returns the config's leaves, without the defaults that Talos writes for fields that nobody set.
 FlatConfig leaves_of(const std::vector<json>& documents) {
   FlatConfig leaves = flatten_config(documents);
   std::erase_if(leaves, [](const auto& leaf) { return is_as_if_absent(leaf.first, json::parse(leaf.second)); });
   return leaves;
 }
 
-/// "PATH: OURS, THEIRS" for each.
+/// Returns "PATH: OURS, THEIRS" for each leaf that differs.
 std::vector<std::string> differing(const FlatConfig& ours, const FlatConfig& theirs) {
   std::set<std::string> paths;
   for (const FlatConfig* config : {&ours, &theirs}) {
@@ -142,7 +142,7 @@ std::vector<std::string> differing(const FlatConfig& ours, const FlatConfig& the
   return told;
 }
 
-/// Talos' own words are to be left alone: otherwise both sides could be wrong alike.
+/// Expects that as_talos_writes leaves Talos' own output unchanged: otherwise both sides could be wrong alike.
 void expect_its_own_words(const json& written, const std::string& path) {
   if (written.is_object()) {
     for (const auto& [key, member] : written.items()) {
@@ -167,7 +167,7 @@ void expect_the_same(std::vector<json> patches) {
   for (const json& document : theirs) expect_its_own_words(document, document.value("kind", ""));
 }
 
-TEST(ConfigMerge, OfRandomPatchesIsWhatTalosMakesOfThem) {
+TEST(ConfigMerge, RandomPatchesMergeAsInTheRealTalosctl) {
   if (!has_real_talosctl()) GTEST_SKIP() << "the real tools are not asked for: make lab";
   check_slow_property(rc::detail::toProperty([] {
     std::vector<json> patches;

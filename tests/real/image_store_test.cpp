@@ -1,4 +1,4 @@
-// An image out of a registry of this machine, by the real talosctl.
+// The real talosctl fetches an image from a registry on this machine.
 #include "providers/support/images/image_store.h"
 
 #include <fmt/format.h>
@@ -45,7 +45,7 @@ HttpReply registry(const std::string& head) {
   return answer(head.find("/manifests/") == std::string::npos ? "{}" : manifest());
 }
 
-/// The first time it breaks off in the middle of the layer.
+/// Answers as `registry` does, but cuts off the first download of the layer.
 HttpReply registry_that_breaks_off(const std::string& head, std::atomic<bool>& has_broken_off) {
   HttpReply reply = registry(head);
   if (head.starts_with("GET") && head.find(digest_of(layer)) != std::string::npos && !has_broken_off.exchange(true)) {
@@ -64,7 +64,7 @@ class RealTalosctl : public CommandTest {
   const EnvironmentVariable talosctl_;
 };
 
-TEST_F(RealTalosctl, LaysAnImageOutAsItsCacheReadsItThoughTheRegistryBreaksOff) {
+TEST_F(RealTalosctl, AnImageIsFetchedWholeAlthoughTheRegistryBreaksOff) {
   std::atomic<bool> has_broken_off = false;
   const HttpServer server([&](const std::string& head) { return registry_that_breaks_off(head, has_broken_off); });
   LocalTools tools;

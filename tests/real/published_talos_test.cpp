@@ -26,7 +26,7 @@ class PublishedTalos : public RealTalos {
 
 const std::vector<std::string> dashboards = {"grafana", "prometheus", "hubble", "traefik"};
 
-TEST_F(PublishedTalos, RunsTheDefaultExampleWithItsDashboards) {
+TEST_F(PublishedTalos, TheDefaultExampleServesItsDashboards) {
   use_example("sandbox");
   converge_in_time();
   open_dashboards("talos.local", dashboards);
@@ -39,7 +39,7 @@ TEST_F(PublishedTalos, RunsTheDefaultExampleWithItsDashboards) {
   open_dashboards("talos.local", dashboards);
 }
 
-TEST_F(PublishedTalos, TakesTheNextReleasesOfTalosAndKubernetes) {
+TEST_F(PublishedTalos, TalosAndKubernetesAreUpgradedByAMinorRelease) {
   const std::string old_talos = latest_talos_patch(12);
   const std::string old_kubernetes = latest_kubernetes_patch(35);
   use_published("apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: old}\nspec:\n  talos: {version: " + old_talos +
@@ -51,7 +51,7 @@ TEST_F(PublishedTalos, TakesTheNextReleasesOfTalosAndKubernetes) {
   converge_in_time();
 }
 
-TEST_F(PublishedTalos, KeepsThreeControlPlanesWhenOneIsLost) {
+TEST_F(PublishedTalos, ALostOneOfThreeControlPlanesIsReplaced) {
   use_published(R"(apiVersion: tbx/v1
 kind: Cluster
 metadata: {name: three}
@@ -64,7 +64,7 @@ spec:
   converge_in_time();
 }
 
-TEST_F(PublishedTalos, StartsFromTheMediumWhereNodesReachNoNetwork) {
+TEST_F(PublishedTalos, TheSandboxStartsFromFetchedImagesWithoutANetwork) {
   use_example("sandbox");
   tbx(0, "fetch cluster.yaml");
   set_internet(false);

@@ -17,7 +17,7 @@ std::string line_with(const std::string& text, const std::string& part) {
   return text.substr(begin, text.find('\n', place) - begin);
 }
 
-/// etcd's peer, the node's own address and the virtual one: nothing of it follows DHCP.
+/// Returns the addresses that must not follow DHCP: etcd's peer, the node's own address and the virtual one.
 std::string what_stays(const std::string& members, const std::string& addresses) {
   return line_with(members, "https://10.77.") + "\n" + line_with(addresses, ".11/24") + "\n" +
          line_with(addresses, ".2/32");
@@ -34,7 +34,7 @@ TEST_F(RealTalos, GoesFromNothingToAnEmptyPlan) {
   converge();
 }
 
-TEST_F(RealTalos, LivesOnWhenTheSwitchMovesWhenItRestartsAndWhenItsFileChanges) {
+TEST_F(RealTalos, ANodeSurvivesAMovedSubnetRestartsAndConfigChanges) {
   write_cluster();
   converge();
 
@@ -82,7 +82,7 @@ TEST_F(RealTalos, TakesInAWorkerAndLetsItGo) {
   EXPECT_EQ(kubernetes_nodes(), "node/real-cp-01\n");
 }
 
-TEST_F(RealTalos, KeepsItsClusterWhenItsVmIsDeleted) {
+TEST_F(RealTalos, TheClusterSurvivesItsDeletedVm) {
   write_cluster();
   converge_in_time();
   const std::string member = line_with(answer_of({"etcd", "members"}), "https://10.77.");
@@ -94,7 +94,7 @@ TEST_F(RealTalos, KeepsItsClusterWhenItsVmIsDeleted) {
   EXPECT_EQ(answer_of_kubernetes({"get", "namespace", "kube-system", "-o", "jsonpath={.metadata.uid}"}), cluster);
 }
 
-TEST_F(RealTalos, TakesTheNextReleaseOfKubernetes) {
+TEST_F(RealTalos, KubernetesIsUpgradedByAPatchRelease) {
   write_cluster();
   converge_in_time();
   write("cluster.yaml", replaced(read("cluster.yaml"), "v1.34.3", "v1.34.4"));
@@ -104,8 +104,8 @@ TEST_F(RealTalos, TakesTheNextReleaseOfKubernetes) {
             "v1.34.4");
 }
 
-// What tbx fetch put on the medium is all that there is, but for the network of the pods, which no cluster brings here.
-TEST_F(RealTalos, StartsFromTheMediumWhereThereIsNoRegistry) {
+// The node has only the images that tbx fetch put on the medium, and the test's own image for the pod network.
+TEST_F(RealTalos, ANodeStartsFromFetchedImagesWithoutARegistry) {
   write_cluster("machine: {registries: {mirrors: {203.0.113.1: {endpoints: [\"http://203.0.113.1\"]}}}}");
   write("cluster.yaml", replaced(read("cluster.yaml"), "\"network:1\"", "\"203.0.113.1/network:1\""));
   tbx(0, "fetch cluster.yaml");
@@ -114,7 +114,7 @@ TEST_F(RealTalos, StartsFromTheMediumWhereThereIsNoRegistry) {
   EXPECT_EQ(kubernetes_nodes(), "node/real-cp-01\n");
 }
 
-TEST_F(RealTalos, OnASwitchOfItsOwnAnswersWithoutTbxWhenTheHostHasRestarted) {
+TEST_F(RealTalos, AClusterOnItsOwnSwitchAnswersAfterAHostRestartWithoutAnApply) {
   const std::string dashboard = R"(
   addons:
     - {chart: ./charts/real-traefik, values: {service: {spec: {type: ClusterIP}}, ports: {web: {hostPort: 80}}},

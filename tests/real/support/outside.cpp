@@ -14,13 +14,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// "ready http://127.0.0.1:40001"
+/// Returns the URL in a line such as "ready http://127.0.0.1:40001".
 std::string address_in(const std::string& printed) {
   const std::size_t place = printed.find("http://");
   return printed.substr(place, printed.find('\n', place) - place);
 }
 
-/// Of a table whose first line has the names of the second one's numbers, each behind "Ip:".
+/// Returns the counter `name` from two lines of /proc/net/snmp: one has the names, the other the numbers.
 std::int64_t number_of(const std::string& name, const std::string& names, const std::string& numbers) {
   std::istringstream all_names(names);
   std::istringstream all_numbers(numbers);

@@ -9,15 +9,15 @@
 
 namespace tbx::test {
 
-/// The public registries, chart repositories and releases, by their names, as long as this lives:
-/// tests/lab/programs/outside, to which the proxy variables lead all tools. What they publish are the lab's charts and
-/// tools, and images of a few bytes; as Talos' disk image the file `disk`, where one is named.
+/// Stands in for the public registries, chart repositories and releases while this object lives. The proxy variables
+/// lead all tools to tests/lab/programs/outside. It publishes the lab's charts and tools, images of a few bytes, and
+/// the file `disk`, if one is named, as Talos' disk image.
 class Outside {
  public:
-  /// `images`: a registry whose images take the place of those of a few bytes.
+  /// `images` may name a registry whose images replace the generated ones.
   explicit Outside(const std::string& disk = "", const std::string& images = "");
 
-  /// A line each: "GET https://helm.cilium.io/index.yaml".
+  /// Returns one line for each request, such as "GET https://helm.cilium.io/index.yaml".
   std::string requests() const;
 
  private:
@@ -27,8 +27,8 @@ class Outside {
   EnvironmentVariable trusted_by_curl_;
 };
 
-/// How often anybody who has only this network wanted to reach an address outside of it, be it for a name alone: the
-/// kernel counts what it finds no route for. Pre: nothing but the loopback device is there.
+/// Returns how often a process in this network tried to reach an outside address, name lookups included: the kernel
+/// counts packets without a route. The network must have only the loopback device.
 std::int64_t attempts_to_go_out();
 
 }  // namespace tbx::test

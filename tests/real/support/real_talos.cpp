@@ -25,10 +25,10 @@ namespace {
 constexpr auto patience = std::chrono::minutes(10);
 constexpr const char* registry_of_nodes = "http://203.0.113.5";  // tests/lab/programs/guests
 
-/// What scripts/lab_tools.sh real makes.
+/// Returns the path of a file that `scripts/lab_tools.sh real` makes.
 fs::path node_file(const std::string& name) { return lab_programs().parent_path() / "node" / name; }
 
-/// "02155D000001": of the network card that asks DHCP.
+/// Returns the MAC of the machine's network card that uses DHCP, such as "02155D000001".
 std::string mac_of(const std::string& machine) {
   const auto state = nlohmann::json::parse(text_of("host/host.json"));
   for (const auto& each : state.at("machines")) {
@@ -37,7 +37,7 @@ std::string mac_of(const std::string& machine) {
   return "";
 }
 
-/// What DHCP gave the control plane. A lease is a line: END MAC ADDRESS NAME CLIENT.
+/// Returns the address that DHCP gave the control plane. A lease is a line: END MAC ADDRESS NAME CLIENT.
 std::string leased_address() {
   const std::string wanted = mac_of("real-cp-01");
   std::istringstream leases(text_of("guests/leases"));
@@ -53,7 +53,7 @@ std::string leased_address() {
   return "";
 }
 
-/// What it printed; empty where it failed.
+/// Returns the tool's output, or an empty text if it failed.
 std::string run(const std::string& tool, const std::vector<std::string>& arguments) {
   constexpr double longest_answer_seconds = 20;
   const auto output = LocalTools().run({.tool = tool,
@@ -69,7 +69,7 @@ std::string ask_talos(std::vector<std::string> arguments, const std::string& nod
   return run("talosctl", arguments);
 }
 
-/// Asks `condition` each second until it is so. In a story that has failed nobody waits any more.
+/// Checks `condition` each second until it holds. Returns at once if the test has already failed.
 void wait_until(const std::string& what, const std::function<bool()>& condition) {
   if (testing::Test::HasFailure()) return;
   const auto deadline = std::chrono::steady_clock::now() + patience;

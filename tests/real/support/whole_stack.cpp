@@ -23,8 +23,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Of a part of the loopback device that hardly anybody else uses at the moment; where the switch moves to when the
-/// host restarts lies there, too.
+/// Returns the host's address in a random loopback subnet, so that concurrent tests rarely share one. The subnet that
+/// the switch gets after a host restart is on the loopback device too.
 std::string any_address_of_a_host() {
   std::random_device random;
   return fmt::format("127.{}.{}.1", 16 + random() % 16, 16 * (random() % 16));

@@ -17,24 +17,25 @@ class WholeStack : public CommandTest {
  protected:
   /// Skips the test where the engine or the tools are missing. Nothing is made yet.
   void SetUp() override;
-  /// What SetUp ends with: a host that has its boot images, and the lab in its machines.
+  /// The last step of SetUp: makes a host with boot images, and runs the lab in its machines.
   virtual void begin_on_a_host();
-  /// A host that was never used before, without the lab in its machines.
+  /// Makes a fresh host, without the lab in its machines.
   void begin_on_a_bare_host(const std::string& name);
 
   const StandInHost& host() const { return *host_; }
-  /// `text` as cluster.yaml, with the host's folders named and the lab's charts in place of the public ones.
+  /// Writes `text` as cluster.yaml, with the host's folders and with the lab's charts in place of the public ones.
   static void use(const std::string& text);
-  /// The same with the public charts, which have to come from somewhere.
+  /// Writes `text` as cluster.yaml, with the host's folders. The public charts stay, so something has to serve them.
   static void use_published(const std::string& text);
   static CommandResult tbx(int code, const std::string& line);
   /// Lets the lab's machines answer in a subnet of a switch of a cluster's own.
   static void serve_on_loopback(const std::string& subnet);
-  /// One apply, and nothing is left.
+  /// Applies once, and expects an empty plan.
   static void converge();
-  /// What a browser would be answered on this machine: by the name in the hosts file, "HTTP 200". Empty: no such name.
+  /// Opens a URL as a browser would, by the hosts file. Returns "HTTP 200", or an empty text for an unknown name.
   static std::string opened(const std::string& host, const std::string& path = "/");
-  /// Each is answered as in a browser. The host has met the ingress' address then, at the card of one of the nodes.
+  /// Expects that each dashboard answers, and that the plan stays empty. Opening one teaches the host that a node's
+  /// network card also has the ingress' address.
   static void open_dashboards(const std::string& domain, const std::vector<std::string>& names);
 
  private:

@@ -23,7 +23,7 @@ namespace fs = std::filesystem;
 
 constexpr auto time_to_start = std::chrono::seconds(30);
 
-/// The program is not to outlive a test that is killed.
+/// Ends the program when the test is killed.
 struct EndsWithTheTest {
   template <class Launcher>
   boost::system::error_code on_exec_setup(Launcher&, const boost::filesystem::path&, const char* const*(&)) const {

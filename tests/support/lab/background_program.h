@@ -8,13 +8,13 @@
 
 namespace tbx::test {
 
-/// TBX_LAB_BIN, the folder of the lab's programs (scripts/lab_tools.sh); empty: the lab is not asked for.
+/// Returns TBX_LAB_BIN, the folder of the lab's programs (scripts/lab_tools.sh). It is empty if the lab is not used.
 std::filesystem::path lab_programs();
 
-/// Ends with this object, or with the test's process.
+/// A running program, which ends with this object or with the test's process.
 class BackgroundProgram {
  public:
-  /// Returns once it has printed "ready"; throws when it does not. `log` takes all that it prints.
+  /// Returns once the program has printed "ready", and throws if it does not. Its output goes to the file `log`.
   BackgroundProgram(const std::string& program, const std::vector<std::string>& arguments, std::filesystem::path log);
   ~BackgroundProgram();
   BackgroundProgram(const BackgroundProgram&) = delete;

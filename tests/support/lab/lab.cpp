@@ -26,16 +26,16 @@ namespace {
 namespace fs = std::filesystem;
 using Words = std::vector<std::string>;
 
-/// The machines of the lab are faster than real ones; what Hyper-V is simulated to do keeps pace.
+/// The lab's machines are faster than real ones, so the simulated Hyper-V runs faster too.
 constexpr const char* pace = "20";
 
-/// A part of the loopback device that hardly anybody else uses at the moment.
+/// Returns a random loopback subnet, so that concurrent tests rarely share one.
 std::string any_subnet() {
   std::random_device random;
   return fmt::format("127.{}.{}.0/20", 20 + random() % 40, 16 * (random() % 16));
 }
 
-/// The words with the files of another folder in place of the test's own.
+/// Returns the command line with the test's files replaced by those in `folder`.
 Words in_folder(const std::string& folder, Words words) {
   for (std::string& word : words) {
     if (word == "cluster.yaml" || word == "w.json") word = folder + "/" + word;
@@ -43,7 +43,7 @@ Words in_folder(const std::string& folder, Words words) {
   return words;
 }
 
-/// What the spec names lies beside it.
+/// Copies the YAML files that the spec may name into `folder`.
 void copy_values_files(const std::string& folder) {
   for (const auto& entry : fs::directory_iterator(".")) {
     const std::string name = entry.path().filename().string();
@@ -63,13 +63,13 @@ std::string edit_hosts() {
   return "";
 }
 
-/// TBX_LAB_TALOSCTL=1.14 drives the lab with the talosctl of another release (scripts/lab_tools.sh recording).
+/// TBX_LAB_TALOSCTL=1.14 drives the lab with the talosctl of another release (scripts/lab_tools.sh lab).
 std::string program_of(const std::string& tool) {
   const char* release = tool == "talosctl" ? std::getenv("TBX_LAB_TALOSCTL") : nullptr;
   return (lab_programs() / (release == nullptr ? tool : fmt::format("{}-{}", tool, release))).string();
 }
 
-/// Lets tbx start a script in a tool's place that writes down its command line and becomes the tool.
+/// Puts a wrapper script in a tool's place, which logs its command line and then runs the tool.
 void watch(const std::string& tool) {
   const fs::path script = fs::absolute("lab/" + tool);
   std::ofstream(script) << fmt::format("#!/bin/sh\nprintf '%s\\n' \"{} $*\" >>'{}'\nexec '{}' \"$@\"\n", tool,
@@ -80,9 +80,9 @@ void watch(const std::string& tool) {
   ::setenv(variable.c_str(), script.c_str(), 1);
 }
 
-/// Of the working folder. Sockets can't be copied, and links lead back into the sources.
+/// Copies the working folder's regular files. Sockets can't be copied, and links lead back into the sources.
 void copy_files_to(const fs::path& folder) {
-  std::error_code ignored;  // programs of the story may still delete files
+  std::error_code ignored;  // programs of the scenario may still delete files
   for (const auto& entry : fs::recursive_directory_iterator(".", ignored)) {
     if (entry.is_symlink() || !entry.is_regular_file()) continue;
     fs::create_directories(folder / entry.path().parent_path(), ignored);

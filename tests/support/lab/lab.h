@@ -11,7 +11,7 @@
 
 namespace tbx::test {
 
-/// Of the machines. Out of reach, their images come from the medium in their drives, or not at all.
+/// Whether the machines reach registries. If not, only the images on the medium in their drives are available.
 enum class Registries { in_reach, out_of_reach };
 
 /// Runs a test's commands in two worlds beside each other: the embedded one in `twin/`, and in `lab/` the lab, for
@@ -22,19 +22,19 @@ class Lab {
   /// Whether TBX_LAB_BIN names the folder of the lab's programs (scripts/lab_tools.sh).
   static bool is_asked_for();
 
-  /// In the working folder, which is the test's own.
+  /// Sets up both worlds in the test's working folder.
   Lab();
-  /// Checks the lab's log of calls, and ends it.
+  /// Ends the lab, and checks its log of calls.
   ~Lab();
   Lab(const Lab&) = delete;
   Lab& operator=(const Lab&) = delete;
 
-  /// What `tbx` says in the lab. A command that changes something is run in the twin, too, and has to end with `code`
-  /// there as well.
+  /// Runs tbx in the lab and returns its output. A command that changes something also runs in the twin, where it must
+  /// exit with `code`.
   CommandResult run(std::vector<std::string> words, int code, const std::string& input, Stage stage);
 
-  /// Lets tbx use the talosctl of another minor release from now on, "1.14". False: scripts/lab_tools.sh recording has
-  /// not built it.
+  /// Lets tbx use the talosctl of a minor release, such as "1.14", from now on. Returns false if that talosctl is
+  /// missing (scripts/lab_tools.sh).
   static bool take_talosctl(const std::string& release);
 
   /// The command lines of all tools that tbx started so far, such as "kubectl get nodes -o json".
@@ -42,9 +42,9 @@ class Lab {
   /// Asks the lab for something on its control socket, such as "/hang?node=ha-worker-01".
   void post(const std::string& target);
 
-  /// What runs in the machines of this host, in place of a simulated one; `run` is of no use then.
+  /// Runs the lab in the machines of a stand-in host instead of a simulated one. `run` can't be used afterwards.
   void follow(const StandInHost& host, Registries registries = Registries::in_reach);
-  /// Until the lab has seen what changed on the host, and Kubernetes has noticed which machines are gone.
+  /// Waits until the lab has seen the host's changes, and Kubernetes has noticed which machines are gone.
   void settle();
 
  private:

@@ -5,9 +5,9 @@
 
 namespace tbx::test {
 
-/// `log`: calls.jsonl. The first call that broke a rule, and which; empty: none did. The rules are a snapshot before
-/// each departure, one bootstrap, and no restart of a control plane before etcd was asked on the one before. Only the
-/// lab itself can tell that a leader hands over before it leaves (anomalies.json).
+/// Returns the first call in `log` (calls.jsonl) that broke a rule, with the rule, or an empty text. The rules: a
+/// snapshot precedes each departure, there is one bootstrap, and a control plane restarts only after etcd was checked
+/// on the previous one. The lab itself checks that a leader hands over before it leaves (anomalies.json).
 std::string complaints_about(const std::string& log);
 
 }  // namespace tbx::test

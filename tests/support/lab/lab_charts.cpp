@@ -26,7 +26,7 @@ std::string with_charts_of_the_lab(const std::string& spec) {
     addons = std::regex_replace(addons, std::regex(fmt::format("(\\[|, |- ){}(?=[,\\]\\n]|$)", name)),
                                 fmt::format("$1{{{}}}", in_flow));
   }
-  // The one of a chart in a folder stands in its Chart.yaml.
+  // A chart in a folder has its version in its Chart.yaml, so the spec must not name one.
   const std::regex version_behind(R"((chart: \./charts/[a-z-]+)(?:, |\n +)version: [^,}\n]+)");
   addons = std::regex_replace(addons, version_behind, "$1");
   const std::regex named_in_after("(after: \\[[^\\]]*)\\{name: ([a-z-]+), chart: [^}]*\\}");

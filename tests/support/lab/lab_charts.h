@@ -5,8 +5,8 @@
 
 namespace tbx::test {
 
-/// The text of a cluster's file with each known addon's chart as `./charts/NAME`, the one of tests/lab/charts that has
-/// the name of the public one. A chart of the test's own is taken to lie a folder above.
+/// Returns the cluster file with each known addon's chart set to `./charts/NAME`, its stand-in from tests/lab/charts.
+/// The paths of a test's own charts are moved one folder up.
 std::string with_charts_of_the_lab(const std::string& spec);
 
 }  // namespace tbx::test

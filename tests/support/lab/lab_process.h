@@ -1,4 +1,4 @@
-// The program of tests/lab, from its first word to its end.
+// The running program of tests/lab.
 #pragma once
 
 #include <memory>
@@ -7,10 +7,10 @@
 
 namespace tbx::test {
 
-/// Runs in the working folder, and keeps its state in `lab/state`. A test that is killed takes it with it.
+/// The lab runs in the working folder, and keeps its state in `lab/state`. It ends when the test is killed.
 class LabProcess {
  public:
-  /// `source`: the arguments that name the host below it. Throws where it does not start.
+  /// Starts the lab, or throws. `source` holds the arguments that name the lab's host.
   explicit LabProcess(const std::vector<std::string>& source);
   ~LabProcess();
   LabProcess(const LabProcess&) = delete;
@@ -18,7 +18,7 @@ class LabProcess {
 
   /// Asks the lab's control socket; fails the test when it refuses.
   void post(const std::string& target);
-  /// Until Kubernetes, too, has noticed which machines are gone.
+  /// Waits until Kubernetes, too, has noticed which machines are gone.
   void settle();
 
  private:

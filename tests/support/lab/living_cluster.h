@@ -12,7 +12,7 @@ namespace tbx::test {
 /// "kind/node" for each kind and each node.
 Ids each_of(std::initializer_list<const char*> kinds, std::initializer_list<const char*> nodes);
 
-/// All of them together.
+/// Returns the union of the sets.
 Ids together(std::initializer_list<Ids> parts);
 
 class LivingCluster : public CommandTest {
@@ -25,15 +25,15 @@ class LivingCluster : public CommandTest {
 
   static void edit(const std::string& from, const std::string& to);
   static std::string world(const std::string& verb);
-  /// What `plan` holds; expects that it has changes and nothing is refused or unknown.
+  /// Returns the plan as JSON. Expects that the plan has changes, and that nothing is refused or unknown.
   static nlohmann::json planned();
-  /// One apply, after which a second plan is empty and nothing has drifted. The journal of it.
+  /// Applies once and returns the journal. Expects that a second plan is empty and nothing has drifted.
   static Journal applied(const std::string& options = "");
-  /// Plans, applies, and expects: the first round did what was planned, later ones only waited (for pods that had to
-  /// move; in the lab also wrote the address that its load balancer had given meanwhile), one control plane at a time
-  /// was away, nothing is left. The planned IDs; `journal`: of the apply.
+  /// Plans, applies, and returns the planned IDs; `journal` receives the apply's journal. Expects that the first round
+  /// did what was planned, that only one control plane was away at a time, and that nothing is left. Later rounds may
+  /// only wait for pods that had to move, or in the lab write the address that the load balancer has given meanwhile.
   static Ids planned_and_applied(Journal* journal = nullptr);
-  /// Expects that a plan is refused by this rule, and apply too, which starts nothing else. What it said.
+  /// Expects that this rule refuses the plan, and the apply too, which starts nothing else. Returns what tbx printed.
   static std::string refused_by(const std::string& rule, const Ids& done_all_the_same = {});
 };
 

@@ -12,7 +12,7 @@ namespace tbx::test {
 /// Whether the real talosctl is asked for. `make lab` does that by setting TBX_LAB_BIN.
 bool has_real_talosctl();
 
-/// `talosctl machineconfig patch`, with a document for each patch. Fails the test and gives nothing where it refuses.
+/// Runs `talosctl machineconfig patch` with one document for each patch. Fails the test if talosctl refuses.
 std::vector<nlohmann::json> patched_by_talos(const std::string& config, const std::vector<nlohmann::json>& patches);
 
 /// What tbx wants of a node and what the node would report, had talosctl patched its config.
@@ -24,10 +24,10 @@ struct BothConfigs {
 };
 BothConfigs wanted_and_reported(const ClusterSpec& spec, const NodeSpec& node);
 
-/// The wish alone, for a node of a cluster that is new.
+/// Returns the config that tbx wants for a node of a new cluster.
 FlatConfig wanted_of(const ClusterSpec& spec, const NodeSpec& node);
 
-/// "PATH: FROM -> TO" for each.
+/// Returns "PATH: FROM -> TO" for each change that a plan would show.
 std::vector<std::string> differences(Role role, const FlatConfig& running, const FlatConfig& wanted);
 
 }  // namespace tbx::test

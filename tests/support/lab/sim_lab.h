@@ -34,18 +34,18 @@ struct LabOptions {
   bool in_file = false;  ///< the world lies in `world.json` of the lab's folder
 };
 
-/// Watched by the checkers at every step.
+/// A simulated world with a cluster. The checkers examine it after every step.
 class SimLab {
  public:
   explicit SimLab(ClusterSpec wanted, LabOptions options = {});
 
   Observed look();
   Plan plan();
-  /// One op, as the thread runner does it. Fails with what the provider says.
+  /// Performs one op, as the thread runner does. Returns the provider's error if the op fails.
   Status apply(const Op& op);
-  /// The real loop with the simulated runner. `events` is told what happens, when given.
+  /// Runs the real loop with the simulated runner. `events`, if given, receives the events.
   ConvergeResult converge(Purpose purpose = Purpose::converge, Events* events = nullptr);
-  /// A verb of `tbx world`, by its words; fails the test when it is not taken.
+  /// Runs a verb of `tbx world`. Fails the test if the verb is refused.
   std::string world(const std::string& words);
   void go_on(double seconds);
 
@@ -62,7 +62,7 @@ class SimLab {
   std::vector<std::unique_ptr<Provider>> owned_;
 };
 
-/// Says nothing.
+/// A sink that discards all events.
 class NoEvents : public Events {
  public:
   void on(const Event&, const Plan&, double) override {}
