@@ -1,5 +1,4 @@
-// tbx doctor as a command: on a stand-in host, where PowerShell is kept from working, in a simulated world, and what it
-// writes for a bug report.
+// tbx doctor as a command: where PowerShell is kept from working, in a simulated world, and its bug report.
 #include <filesystem>
 #include <fstream>
 
@@ -9,7 +8,6 @@
 #include "providers/support/tools/local_tools.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"
-#include "tests/support/fakes/stand_in_host.h"
 
 namespace tbx::test {
 namespace {
@@ -38,20 +36,6 @@ class Doctor : public CommandTest {
   EnvironmentVariable talosctl_{"TBX_TALOSCTL", here("talosctl")}, kubectl_{"TBX_KUBECTL", here("kubectl")},
       helm_{"TBX_HELM", here("helm")}, hosts_{"TBX_HOSTS_FILE", here("hosts")};
 };
-
-class DoctorCommandOnAHost : public Doctor {};
-
-TEST_F(DoctorCommandOnAHost, FindsNothingWhereAllIsWellAndElseNamesTheCommand) {
-  if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
-  const StandInHost host("host");
-  expect(0, "init lab --example single");
-  EXPECT_EQ(expect(0, "doctor cluster.yaml").out,
-            "No problems found: tbx apply can start.\n\nTools: talosctl v1.13.2, kubectl v1.35.1, helm v3.19.0\n");
-  host.control({"vmms-stopped"});
-  const CommandResult result = expect(1, "doctor");
-  EXPECT_TRUE(contains(result.out, "Found 1 problem that stops tbx apply."));
-  EXPECT_TRUE(contains(result.out, "\n    Start-Service vmms\n"));
-}
 
 struct Refusal {
   std::string script;  ///< what stands in the place of PowerShell

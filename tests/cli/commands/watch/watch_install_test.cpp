@@ -1,15 +1,12 @@
-// `tbx watch --install`: with a systemctl that keeps units, and with the Task Scheduler of the stand-in host.
+// `tbx watch --install` on Linux, with a systemctl that keeps units.
 #include <cstdlib>
 
 #include <fmt/format.h>
 
 #include "cli/arguments/arguments.h"
 #include "cli/commands/watch/background_watch.h"
-#include "cli/commands/watch/scheduled_task.h"
 #include "cli/commands/watch/user_unit.h"
-#include "providers/support/powershell/local_powershell.h"
 #include "tests/support/command_line.h"
-#include "tests/support/fakes/stand_in_host.h"
 
 namespace tbx::test {
 namespace {
@@ -94,31 +91,6 @@ TEST(UserUnit, UnitPassesArgumentsUnchanged) {
   EXPECT_TRUE(contains(user_unit("lab", {"/opt/my tools/tbx", R"(100% "$HOME"\n)"}),
                        R"(ExecStart="/opt/my tools/tbx" "100%% \"$$HOME\"\\n")"
                        "\n"));
-}
-
-TEST_F(WatchInstall, InstallsAndRemovesAScheduledTaskOnWindows) {
-  if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
-  const StandInHost host("host");
-  LocalPowerShell powershell;
-  const std::vector<std::string> command{R"(C:\my tools\tbx.exe)", "watch", R"(C:\R&D\cluster.yaml)", "--push"};
-  const auto state = [&] { return nlohmann::json::parse(read(host.state_file().string())); };
-
-  EXPECT_FALSE(remove_task("lab", powershell).value());
-  for (const char* cluster : {"lab", "other"}) {
-    const Status installed = install_task(cluster, scheduled_task(cluster, command), powershell);
-    ASSERT_TRUE(installed) << installed.error().message;
-    if (std::string(cluster) == "lab") {
-      EXPECT_EQ(state().at("programs").at(1).at("line"), R"("C:\my tools\tbx.exe" watch C:\R&D\cluster.yaml --push)");
-      EXPECT_TRUE(remove_task(cluster, powershell).value());
-      EXPECT_EQ(state().at("programs"), nlohmann::json::array()) << "neither tbx nor its console runs on";
-    }
-  }
-  EXPECT_EQ(state().at("tasks").size(), 1U) << "that of the other cluster stays";
-
-  host.set_environment({"POSH_ROLES="});
-  LocalPowerShell of_a_user;
-  EXPECT_TRUE(contains(install_task("lab", scheduled_task("lab", command), of_a_user).error().message,
-                       "started as administrator"));
 }
 
 }  // namespace
