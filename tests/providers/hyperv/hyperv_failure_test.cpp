@@ -6,6 +6,7 @@
 #include <set>
 
 #include "engine/rules/rule_names.h"
+#include "providers/support/powershell/powershell_envelope.h"
 #include "specs/embedded.h"
 
 namespace tbx {
@@ -47,6 +48,32 @@ TEST(HypervFailure, OfAHeldFileMayBeTriedAgain) {
   const Error error =
       hyperv_error(failed("OperationFailed,Microsoft.Vhd.PowerShell.Cmdlets.NewVhd", "...", "0x80070020"));
   EXPECT_EQ(error.kind, ErrorKind::busy);
+}
+
+TEST(HypervFailure, TheCodeInAMessageDecidesTheAdviceAndWhetherToRetry) {
+  struct Row {
+    std::string message;
+    std::string advice;
+    ErrorKind kind = ErrorKind::rejected;
+  };
+  const std::vector<Row> table{
+      {.message = "Die Datei ist vorhanden. (0x80070050)", .advice = "a file with this name already exists"},
+      {.message = "Unzureichende Ressourcen (0x800705AA).", .advice = "does not have enough free memory"},
+      {.message = "The file is sparse. (0xC03A001A)", .advice = "compressed or encrypted"},
+      {.message = "Zugriff verweigert (0x80070005).", .advice = "give the Windows account SYSTEM read access"},
+      {.message = "Limitation of the file system. (0x80070299)", .advice = "NTFS or ReFS"},
+      {.message = "There is not enough space. (0x80070070)", .advice = "the drive is full"},
+      {.message = "Der Dateiname ist zu lang (0x800700CE).", .advice = "the path is too long for Windows"},
+      {.message = "Die Ressource wird verwendet. (0x800700AA)", .advice = "Dismount-VHD", .kind = ErrorKind::busy},
+  };
+  for (const Row& row : table) {
+    const nlohmann::json thrown{{"id", "OperationFailed,Microsoft.Vhd.PowerShell.Cmdlets.NewVhd"},
+                                {"message", row.message}};
+    const auto answer = read_answer("@TBX1 " + nlohmann::json{{"n", 1}, {"ok", false}, {"error", thrown}}.dump());
+    const Error error = hyperv_error({.error = {}, .failure = answer.value().failure});
+    EXPECT_EQ(error.kind, row.kind) << row.message;
+    EXPECT_NE(error.message.find(row.advice), std::string::npos) << error.message;
+  }
 }
 
 TEST(HypervFailure, OfRightsSaysHowToGetThem) {
