@@ -49,7 +49,7 @@ proof: program
 	scripts/proof.sh build/release/tbx
 	$(MAKE) whole lab real asan
 	scripts/boot_disk_image.sh build/release
-	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='*KilledOnAHost.*'
+	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_host_tests --gtest_filter='*KilledOnAHost.*'
 	TBX_WHOLE_MONTH=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='EventfulMonth.*'
 
 # Sanitizers see nothing inside PowerShell, so one host scenario is enough for tbx's side of the scripts.

@@ -32,7 +32,7 @@ function(tbx_test_sources variable)
   if(WIN32)
     # Random cases, programs of Linux, and modes of files.
     string(JOIN "|" not_for_windows rapidcheck "property\\.h" any_world "support/lab/[^s]" stand_in_host fake_powershell
-           traced_scripts fake_talos_node packed_by_tar tool_publisher "[^_a-z]setenv" "unistd\\.h" "sys/[a-z]+\\.h"
+           fake_talos_node packed_by_tar tool_publisher "[^_a-z]setenv" "unistd\\.h" "sys/[a-z]+\\.h"
            "bin/(ba)?sh" "perms::" "string git\\(")
     foreach(file IN LISTS sources)
       file(STRINGS "${file}" found LIMIT_COUNT 1 REGEX "${not_for_windows}")
@@ -97,11 +97,16 @@ if(NOT WIN32)
   tbx_test_program(tbx_lab_tests tests/real)      # need the real tools, or QEMU
   tbx_test_program(tbx_wine_tests tests/windows)  # need tbx.exe and wine
 
-  tbx_sources(real_support tests/real/support)
-  if(TBX_UNITY)
-    tbx_unite(real_support real_support ${real_support})
-  endif()
-  target_sources(tbx_lab_tests PRIVATE ${real_support})
+  # tbx_own_support(PROGRAM SUBJECT): adds tests/SUBJECT/support, which no other program needs.
+  function(tbx_own_support program subject)
+    tbx_sources(sources tests/${subject}/support)
+    if(TBX_UNITY)
+      tbx_unite(sources ${subject}_support ${sources})
+    endif()
+    target_sources(${program} PRIVATE ${sources})
+  endfunction()
+  tbx_own_support(tbx_host_tests host)
+  tbx_own_support(tbx_lab_tests real)
 
   # The rules of the source tree are a linter, and need nothing of tbx.
   tbx_sources(tidy_sources tests/tidy)

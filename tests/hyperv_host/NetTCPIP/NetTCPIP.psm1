@@ -26,6 +26,12 @@ function New-NeighborRow {
 $script:Ears = @{}
 $script:EarPort = 33434
 
+# For an engine that serves one tbx after another: each of them has to greet the guests anew.
+function Close-Ears {
+  foreach ($ear in $script:Ears.Values) { $ear.Close() }
+  $script:Ears = @{}
+}
+
 function Test-Heard {
   param($Lease)
   if (-not $Lease.switch.quiet) { return $true }

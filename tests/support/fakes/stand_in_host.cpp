@@ -30,7 +30,7 @@ std::vector<std::string> lines_of_file(const fs::path& file) {
 }  // namespace
 
 fs::path powershell_engine() {
-  // Asked once: later the variable names a stand-in's own.
+  // The variable is read once, because later it names the program of a stand-in host.
   static const fs::path engine = [] {
     if (const char* named = std::getenv("TBX_POWERSHELL")) return fs::path(named);
     fs::path built = fs::path(source_root()) / "build/dependencies/powershell_engine/posh";
@@ -39,7 +39,6 @@ fs::path powershell_engine() {
   return engine;
 }
 
-/// What a real host adds: noise before the answers, CLIXML, Windows' line ends. What it is asked goes through watch.sh.
 fs::path StandInHost::program_in(const fs::path& folder) {
   fs::create_directories(folder / "drives" / "C" / "iso");
   fs::create_directories(folder / "tmp");
@@ -49,16 +48,8 @@ fs::path StandInHost::program_in(const fs::path& folder) {
   }
   const fs::path program = folder / "powershell";
   std::ofstream(program) << fmt::format(
-      "#!/usr/bin/env bash\nprintf '%s\\n' \"$*\" >>'{0}/command_lines.log'\necho $$ >'{0}/process'\n"
-      "export POSH_MODULES='{1}/tests/hyperv_host' POSH_DRIVES='{0}/drives' TBX_HOST_STATE='{0}/host.json'\n"
-      // It lives for seconds only: no use in measuring what to compile better.
-      "export POSH_NOISE=1 POSH_CLIXML=auto POSH_CRLF=1 DOTNET_TieredPGO=0\n"
-      "export DOTNET_EnableDiagnostics=0 TMPDIR='{0}/tmp'\n"
-      "if [ -f '{0}/environment' ]; then . '{0}/environment'; fi\n"
-      "if [ -f '{0}/output.log' ]; then exec > >(exec tee -a '{0}/output.log'); unset POSH_CLIXML; fi\n"
-      "exec 3<&0\n"
-      "exec '{2}' \"$@\" < <(exec '{1}/tests/hyperv_host/watch.sh' '{0}' $PPID <&3 3<&- 2>/dev/null) 3<&-\n",
-      folder.string(), source_root(), powershell_engine().string());
+      "#!/bin/sh\nexec '{}/tests/hyperv_host/powershell.sh' '{}' '{}' watched \"$@\"\n", source_root(),
+      powershell_engine().string(), folder.string());
   fs::permissions(program, fs::perms::owner_all);
   return program;
 }
@@ -99,7 +90,7 @@ std::vector<StandInHost::Request> StandInHost::requests() const {
   std::vector<Request> requests;
   for (const std::string& line : lines_of_file(folder_ / "requests.log")) {
     const auto request = nlohmann::json::parse(line, nullptr, false);
-    EXPECT_TRUE(request.is_object()) << "a request that is none: " << line;
+    EXPECT_TRUE(request.is_object()) << "not a request: " << line;
     const std::string script = request.value("script", "");
     if (script != empty_script) requests.push_back({script, request.value("args", nlohmann::json())});
   }
@@ -124,7 +115,7 @@ void StandInHost::await_rest() const {
   for (int patience = 1000; patience > 0 && lives(); --patience) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
-  EXPECT_FALSE(lives()) << "PowerShell goes on without end";
+  EXPECT_FALSE(lives()) << "PowerShell does not end";
 }
 
 void StandInHost::set_environment(const std::vector<std::string>& assignments) const {

@@ -1,4 +1,4 @@
-// A Windows host that is none: tbx's real scripts, run by a real PowerShell engine, against modules that keep state.
+// A stand-in for a Windows host: tbx's real scripts run in a PowerShell engine, against modules that keep state.
 #pragma once
 
 #include <filesystem>
@@ -11,29 +11,32 @@
 
 namespace tbx::test {
 
-/// The engine that TBX_POWERSHELL names, or the one that tests/powershell_engine/build.sh made. Empty: none.
+/// The engine that TBX_POWERSHELL names, or the one that tests/powershell_engine/build.sh made. Empty if none exists.
 std::filesystem::path powershell_engine();
 
-/// Why a test is skipped that needs one.
+/// The message of a test that is skipped for lack of an engine.
 inline constexpr const char* no_powershell_engine =
     "there is no PowerShell engine: run tests/powershell_engine/build.sh";
 
-/// For as long as it lives, tbx's PowerShell is that of a host of its own, whose state and drives lie in `folder`.
+/// While this object lives, tbx's PowerShell runs on a stand-in host whose state and drives lie in `folder`.
 /// Pre: there is an engine.
 class StandInHost {
  public:
   explicit StandInHost(const std::filesystem::path& folder);
+  virtual ~StandInHost() = default;
+  StandInHost(const StandInHost&) = delete;
+  StandInHost& operator=(const StandInHost&) = delete;
 
-  /// Runs tests/hyperv_host/control.ps1, and gives what it prints; fails the test when it fails.
-  std::string control(const std::vector<std::string>& words) const;
+  /// Runs tests/hyperv_host/control.ps1, and returns its output. Fails the test if the script fails.
+  virtual std::string control(const std::vector<std::string>& words) const;
 
-  /// Runs tests/hyperv_host/selfcheck.ps1: whether the host keeps the rules of a real one. Pre: nothing was made on it.
+  /// Runs tests/hyperv_host/selfcheck.ps1, which checks that the host acts like a real one. Pre: the host is empty.
   std::string selfcheck() const;
 
-  /// For a quiet switch: of this process alone.
+  /// A loopback address for a quiet switch, which no other test process uses.
   static std::string own_loopback_address();
 
-  /// What tests/hyperv_host keeps: machines, disks, switches, as JSON.
+  /// The JSON file with the host's machines and switches.
   std::filesystem::path state_file() const { return folder_ / "host.json"; }
   /// The drive C: as a folder of this machine.
   std::filesystem::path drive() const { return folder_ / "drives" / "C"; }
@@ -42,23 +45,26 @@ class StandInHost {
     std::string script;
     nlohmann::json arguments;
   };
-  /// What tbx asked so far, in order, but for the empty script that each PowerShell begins with.
+  /// The requests of tbx so far, in order, without the empty script that each PowerShell begins with.
   std::vector<Request> requests() const;
-  /// One for each PowerShell that tbx started so far.
+  /// The command line of each PowerShell that tbx has started.
   std::vector<std::string> command_lines() const;
   void forget_requests() const;
 
-  /// The next PowerShell kills who started it once it was sent so many lines, and does what the last one says: tbx
-  /// hears no more of it. The first line is the empty script.
+  /// The next PowerShell kills its tbx after this many lines of input, and still runs the last request.
+  /// The first line is the empty script.
   void kill_asker_after(int lines) const;
-  /// Until the PowerShell that was started last has ended. Pre: whoever started it has, too.
+  /// Waits until the latest PowerShell has ended. Pre: its tbx has ended.
   void await_rest() const;
-  /// As if nothing had ever been made on it, but for the boot images.
+  /// Empties the host, except for the boot images.
   void reset() const;
-  /// These variables, NAME=VALUE, and no others, are set for its PowerShells from now on.
+  /// Sets these variables (NAME=VALUE) for each later PowerShell, in place of those of an earlier call.
   void set_environment(const std::vector<std::string>& assignments) const;
-  /// What its PowerShells print from now on stands in this file, too; without CLIXML, which would hold traces.
+  /// Copies each later PowerShell's output into the returned file, and turns off CLIXML, which would hide traces.
   std::filesystem::path keep_output() const;
+
+ protected:
+  const std::filesystem::path& folder() const { return folder_; }
 
  private:
   static std::filesystem::path program_in(const std::filesystem::path& folder);

@@ -1,16 +1,15 @@
-#include "tests/support/lab/hosted_cluster.h"
-#include "tests/support/fakes/downloads/boot_images.h"
+#include "tests/host/support/hosted_cluster.h"
 
 #include <unistd.h>
 
-#include <chrono>
-#include <cstdlib>
 #include <map>
 
 #include <fmt/format.h>
 
 #include "specs/embedded.h"
 #include "specs/versions/versions.h"
+#include "tests/host/support/shared_engine_host.h"
+#include "tests/support/fakes/downloads/boot_images.h"
 
 namespace tbx::test {
 
@@ -26,7 +25,7 @@ class KeptFolders {
     for (const auto& [name, folder] : folders_) fs::remove_all(folder, ignored);
   }
   void forget(const std::string& name) { folders_.erase(name); }
-  /// Where one of this name is kept; made, and then empty, on the first call.
+  /// The folder for the cluster with this name. The first call creates it, empty.
   fs::path of(const std::string& name, bool& is_new) {
     fs::path folder = fs::temp_directory_path() / fmt::format("tbx_kept_{}_{}", ::getpid(), name);
     is_new = folders_.emplace(name, folder).second;
@@ -38,7 +37,7 @@ class KeptFolders {
   std::map<std::string, fs::path> folders_;
 };
 
-/// All but the program and the logs of a stand-in host, which belong to their folder.
+/// Copies a cluster's files, but not the program and the logs of its host, which contain their own paths.
 void copy_cluster(const fs::path& from, const fs::path& to) {
   const auto all = fs::copy_options::recursive | fs::copy_options::overwrite_existing;
   for (const char* part : {"cluster.yaml", "w.json", "w.json.out", "host/host.json", "host/drives/C/vm"}) {
@@ -48,20 +47,12 @@ void copy_cluster(const fs::path& from, const fs::path& to) {
   }
 }
 
-/// TBX_STORY_MINUTES: so long after its first story a process begins another one. They take half a minute each.
-bool has_time_left() {
-  static const auto start = std::chrono::steady_clock::now();
-  const char* minutes = std::getenv("TBX_STORY_MINUTES");
-  return minutes == nullptr || std::chrono::steady_clock::now() - start < std::chrono::minutes(std::atoi(minutes));
-}
-
 }  // namespace
 
 void HostedCluster::SetUp() {
-  if (!has_time_left()) GTEST_SKIP() << "the time of TBX_STORY_MINUTES is over";
   if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
   if (the_lab() != nullptr) GTEST_SKIP() << "the lab simulates Hyper-V";
-  host_.emplace("host");
+  host_ = make_host();
   for (const std::string& talos : {std::string("v1.12.4"), default_talos_version()}) {
     for (const char* arch : {"amd64", "arm64"}) {
       put_boot_images(host_->drive() / "iso", fmt::format("{}-{}", talos, arch));
@@ -77,6 +68,8 @@ spec:
   addons: [cilium]
 )");
 }
+
+std::unique_ptr<StandInHost> HostedCluster::make_host() const { return std::make_unique<SharedEngineHost>("host"); }
 
 void HostedCluster::use(const std::string& example) const {
   std::string text(embedded_example(example));

@@ -27,22 +27,22 @@ class TracedScripts : public CommandTest {
   void put(const std::string& file, const std::string& text) const;  ///< `file`: below the folder of drives
   bool is_there(const std::string& file) const;
 
-  /// Any script text, which is not traced.
+  /// Runs any script text, without tracing it.
   nlohmann::json run(const std::string& script, nlohmann::json arguments = {});
-  /// A verb of tests/hyperv_host/control.ps1, in the same PowerShell.
+  /// Runs a verb of tests/hyperv_host/control.ps1 in the same PowerShell.
   void control(const std::vector<std::string>& words);
 
-  /// What a script of tbx gave; {"thrown": TEXT} where it threw. `changed`: values in place of the usual ones.
+  /// Runs a script of tbx and returns its result, or {"thrown": TEXT}. `changed` overrides the usual arguments.
   nlohmann::json ask(const std::string& script, const nlohmann::json& changed = {});
   nlohmann::json look(const nlohmann::json& changed = {}) { return ask("observe", changed); }
-  /// The one word of the answer, or what was thrown.
+  /// Runs a script of tbx and returns its action or state, or the text that it threw.
   std::string say(const std::string& script, const nlohmann::json& changed = {});
   void expect_thrown(const std::string& part, const std::string& script, const nlohmann::json& changed = {});
-  /// From now on this is the VM that is asked about.
+  /// Sets the VM that later scripts work on.
   void know_machine(std::string id) { machine_id_ = std::move(id); }
 
-  /// Of all lines of these scripts on which a statement begins, so many percent were executed, and of those that throw
-  /// all; names the others. What they share is a script, too: "common". Gives how many lines there are.
+  /// Expects that this share of the scripts' statements ran, and every `throw`. Prints the lines that did not run, and
+  /// returns the number of all lines. The shared functions count as the script "common".
   std::size_t expect_executed(double percent, const std::set<std::string>& scripts);
   static std::set<std::string> all_scripts_but(const std::set<std::string>& others);
 

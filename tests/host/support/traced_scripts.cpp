@@ -1,4 +1,4 @@
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 #include "tests/support/places.h"
 
 #include <algorithm>
@@ -32,7 +32,7 @@ using NumberedLine = std::pair<int, std::string>;
 
 constexpr std::string_view script_sign = "@SCRIPT ";
 
-/// By script. A trace shows a line as "DEBUG:   12+ if ( >>>> $x) {"; those of the host's own modules are among them.
+/// The executed lines of each script, with those of the host's modules. A trace shows "DEBUG:   12+ if ( >>>> $x) {".
 std::map<std::string, std::set<NumberedLine>> traced_lines(const fs::path& file) {
   std::map<std::string, std::set<NumberedLine>> lines;
   std::ifstream stream(file);
@@ -127,7 +127,7 @@ void TracedScripts::expect_thrown(const std::string& part, const std::string& sc
 
 std::set<std::string> TracedScripts::all_scripts_but(const std::set<std::string>& others) {
   std::set<std::string> names;
-  // What the resident PowerShell runs is not traced by itself.
+  // The bootstrap script runs the others, and is not traced.
   for (const EmbeddedFile& file : embedded_scripts()) {
     const std::string name(file.name);
     if (name != "bootstrap" && !others.contains(name)) names.insert(name);
