@@ -16,7 +16,7 @@ class FetchBundle : public CommandTest {
     if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
   }
 
-  /// All that the file needs of the host's images.
+  /// Puts all images that the cluster file needs on the host, and returns their paths.
   static std::vector<fs::path> put_images(const StandInHost& host, const std::string& spec) {
     std::vector<fs::path> images;
     for (const Action& action : make_fetch_plan(spec_from(spec), empty_host()).actions) {
@@ -29,7 +29,7 @@ class FetchBundle : public CommandTest {
   }
 };
 
-TEST_F(FetchBundle, CarriesAllOfItToAMachineWithoutANetwork) {
+TEST_F(FetchBundle, ABundleCarriesImagesAndToolsToAnOfflineMachine) {
   const std::string spec =
       "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {hyperv: {isoPath: 'C:\\iso'}}\n";
   write("cluster.yaml", spec);
@@ -48,7 +48,7 @@ TEST_F(FetchBundle, CarriesAllOfItToAMachineWithoutANetwork) {
   for (const fs::path& file : files) EXPECT_TRUE(contains(read(file.string()), "bytes of "));
 }
 
-TEST_F(FetchBundle, SaysWhichChartDoesNotCome) {
+TEST_F(FetchBundle, FetchNamesTheChartThatItCannotPull) {
   write("cluster.yaml",
         "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n"
         "spec: {hyperv: {isoPath: 'C:\\iso'}, addons: [cilium]}\n");

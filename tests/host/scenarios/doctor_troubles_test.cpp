@@ -6,7 +6,7 @@
 #include "providers/hyperv/host_health.h"
 #include "specs/base/json_writer.h"
 #include "specs/versions/versions.h"
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 #include "tests/support/worlds/spec_text.h"
 
 namespace tbx::test {
@@ -15,7 +15,7 @@ namespace {
 using nlohmann::json;
 using Plants = std::vector<std::vector<std::string>>;
 
-/// What a doctor is asked about: the file, and the machine that tbx runs on.
+/// The input of tbx doctor: the cluster file, and the machine that tbx runs on.
 struct Visit {
   ClusterSpec spec;
   LocalHealth local;
@@ -26,7 +26,7 @@ struct Trouble {
   std::string command;
   Plants plants = {};  ///< verbs of tests/hyperv_host/control.ps1
   std::function<void(Visit&)> wish = [](Visit&) {};
-  std::string roles = "Administrator";  ///< of the user
+  std::string roles = "Administrator";  ///< the user's groups, as in POSH_ROLES
 };
 
 /// One node of 4 GiB, 2 CPUs and 20 GiB of disk, with a route.
@@ -87,7 +87,7 @@ std::vector<Trouble> troubles_of_hyperv() {
   };
 }
 
-std::vector<Trouble> troubles_of_room() {
+std::vector<Trouble> troubles_of_capacity() {
   return {
       {"memory-built-in", edit, {}, [](Visit& visit) { visit.spec.nodes.front().memory_mib = 40'960; }},
       {"memory",
@@ -184,7 +184,7 @@ std::vector<Trouble> troubles_of_this_machine() {
   };
 }
 
-/// All troubles in one PowerShell, since each start of one takes a second.
+/// Plants all troubles in one PowerShell, since each start of one takes a second.
 class DoctorOnAHost : public TracedScripts {
  protected:
   void SetUp() override {
@@ -194,7 +194,7 @@ class DoctorOnAHost : public TracedScripts {
     put("Z/iso/none", "");
   }
 
-  /// What was asked last is not asked again as long as the host is the same.
+  /// The host's health. The last answer is reused while the question and the host stay the same.
   const HostHealth& look(const Visit& visit) {
     const json arguments =
         health_arguments({.folder = visit.local.folder, .spec = &visit.spec}, {"windows", "network", "hyperv"});
@@ -237,11 +237,11 @@ class DoctorOnAHost : public TracedScripts {
   bool is_good_ = true;
 };
 
-TEST_F(DoctorOnAHost, FindsEachTroubleWithTheCommandThatMendsItAndNoneOnAGoodOne) {
+TEST_F(DoctorOnAHost, DoctorFindsEachPlantedTroubleWithItsRemedyAndNoneOnAGoodHost) {
   EXPECT_EQ(to_json_text(examine(good_visit())), "[]");
   std::set<std::string> found;
   for (const auto& troubles :
-       {troubles_of_hyperv(), troubles_of_room(), troubles_of_networks(), troubles_of_this_machine()}) {
+       {troubles_of_hyperv(), troubles_of_capacity(), troubles_of_networks(), troubles_of_this_machine()}) {
     for (const Trouble& trouble : troubles) {
       expect_found(trouble);
       found.insert(trouble.id);

@@ -1,9 +1,9 @@
-// Whose an address is, on hosts as they are: what their neighbours, cards and switches look like there.
+// How tbx finds each node's address among the neighbours, cards and switches of a host.
 #include <algorithm>
 #include <sstream>
 
 #include "providers/hyperv/host_scripts.h"
-#include "tests/support/lab/hosted_cluster.h"
+#include "tests/host/support/hosted_cluster.h"
 
 namespace tbx::test {
 namespace {
@@ -15,7 +15,7 @@ class AddressesOnAHost : public HostedCluster {
     return seen.at("kubernetes").at("ingress_address");
   }
 
-  /// In one line, however it was wrapped.
+  /// The command's output in one line, however it was wrapped.
   static std::string told(const CommandResult& result) {
     std::istringstream words(result.out + " " + result.err);
     std::string text;
@@ -28,8 +28,8 @@ class AddressesOnAHost : public HostedCluster {
     tbx(0, "drift cluster.yaml");
   }
 
-  /// From then on Windows knows two addresses of the card of the node that shows the ingress'.
-  void stays_as_it_is_when_somebody_opens_a_dashboard_on(const std::string& node) const {
+  /// After somebody opens a dashboard, Windows knows two addresses for one card: the node's and the ingress's.
+  void expect_no_change_after_a_dashboard_is_opened_on(const std::string& node) const {
     converge();
     host().control({"serves", node, ingress_address()});
     expect_nothing_to_do();
@@ -38,17 +38,17 @@ class AddressesOnAHost : public HostedCluster {
   }
 };
 
-TEST_F(AddressesOnAHost, OfServicesAreNotTakenForThatOfTheSandboxsWorker) {
+TEST_F(AddressesOnAHost, AServiceAddressIsNotTakenForTheWorkersAddress) {
   use("sandbox");
-  stays_as_it_is_when_somebody_opens_a_dashboard_on("talos-hypv-worker-01");
+  expect_no_change_after_a_dashboard_is_opened_on("talos-hypv-worker-01");
 }
 
-TEST_F(AddressesOnAHost, OfServicesAreNotTakenForThatOfASingleNode) {
+TEST_F(AddressesOnAHost, AServiceAddressIsNotTakenForASingleNodesAddress) {
   use("single");
-  stays_as_it_is_when_somebody_opens_a_dashboard_on("single-cp-01");
+  expect_no_change_after_a_dashboard_is_opened_on("single-cp-01");
 }
 
-TEST_F(AddressesOnAHost, OfServicesAreNotTakenForTheNodesOnANetworkWhereNobodySpoke) {
+TEST_F(AddressesOnAHost, NodesAreFoundOnAnExternalNetworkDespiteServiceAddresses) {
   host().control({"quiet-switch", "LAN", StandInHost::own_loopback_address()});
   write("cluster.yaml", replaced(replaced(read("cluster.yaml"), "hyperv: {", "hyperv: {switch: LAN, "), "[cilium]",
                                  "[cilium, metallb, traefik]"));
@@ -57,8 +57,8 @@ TEST_F(AddressesOnAHost, OfServicesAreNotTakenForTheNodesOnANetworkWhereNobodySp
   expect_nothing_to_do();
 }
 
-TEST_F(AddressesOnAHost, ComeAnewWhereTheSwitchMovedWhileTheNodesRan) {
-  converge();
+TEST_F(AddressesOnAHost, RunningNodesGetNewAddressesAfterTheSwitchMoves) {
+  converge_or_copy("default");
   host().control({"wake-host"});
   const CommandResult planned = tbx(2, "plan cluster.yaml --detailed-exitcode");
   EXPECT_TRUE(contains(planned.out, "to get an address"));
@@ -70,21 +70,21 @@ TEST_F(AddressesOnAHost, ComeAnewWhereTheSwitchMovedWhileTheNodesRan) {
   expect_nothing_to_do();
 }
 
-TEST_F(AddressesOnAHost, AreAQuarterOfASmallSubnetForServices) {
+TEST_F(AddressesOnAHost, ServicesGetAQuarterOfASmallSubnet) {
   host().control({"small-subnet"});
   write("cluster.yaml", replaced(read("cluster.yaml"), "[cilium]", "[cilium, metallb, traefik]"));
   converge();
   EXPECT_TRUE(ingress_address().starts_with("172.17.35.7"));
 }
 
-TEST_F(AddressesOnAHost, CanNotBeKnownWhereTheHostHasNoneOnTheSwitch) {
+TEST_F(AddressesOnAHost, ApplyFailsIfTheHostHasNoAddressOnTheSwitch) {
   host().control({"external-switch", "LAN"});
   write("cluster.yaml",
         replaced(read("cluster.yaml"), "hyperv: {", "deadlines: {await-address: 3s}\n  hyperv: {switch: LAN, "));
   EXPECT_TRUE(contains(told(tbx(1, "apply cluster.yaml --yes")), "the host has no address on the switch LAN"));
 }
 
-TEST_F(AddressesOnAHost, AreSeenThoughAForeignVmCanNotBeRead) {
+TEST_F(AddressesOnAHost, AnUnreadableVmStopsThePlanOnlyIfItIsOurs) {
   host().control({"foreign-machine", "ill"});
   host().control({"sick", "ill"});
   converge();
@@ -92,7 +92,7 @@ TEST_F(AddressesOnAHost, AreSeenThoughAForeignVmCanNotBeRead) {
   EXPECT_TRUE(contains(told(tbx(4, "plan cluster.yaml --detailed-exitcode")), "the VM lab-worker-01 can not be read"));
 }
 
-TEST_F(AddressesOnAHost, DoNotHideThatAComputerIsAnArm64OneWhereItsProcessesAreToldOtherwise) {
+TEST_F(AddressesOnAHost, AnArm64HostIsDetectedFromAnEmulatedProcess) {
   host().control({"host", "processorArchitecture=12"});
   EXPECT_EQ(host_seen().at("arch"), "arm64");
 }

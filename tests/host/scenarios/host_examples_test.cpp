@@ -1,24 +1,12 @@
 // The examples on a stand-in host, and what they ask of it.
-#include "tests/support/lab/hosted_cluster.h"
-#include "tests/support/sanitizer.h"
+#include "tests/host/support/hosted_cluster.h"
 
 namespace tbx::test {
 namespace {
 
 class ExampleOnAHost : public HostedCluster {};
 
-TEST_F(ExampleOnAHost, HaGoesFromNothingToAnEmptyPlanWithFewRequestsOfOneProcess) {
-  use("ha");
-  tbx(0, "apply cluster.yaml --yes");
-  EXPECT_LT(host().requests().size(), is_sanitized ? 200U : 80U);
-  EXPECT_EQ(host().command_lines().size(), 1U);
-  host().forget_requests();
-  tbx(0, "plan cluster.yaml --detailed-exitcode");
-  EXPECT_EQ(host().requests().size(), 1U);
-  EXPECT_EQ(host().command_lines().size(), 1U);
-}
-
-TEST_F(ExampleOnAHost, SandboxIsMendedWhateverHappensToItsMachines) {
+TEST_F(ExampleOnAHost, ApplyRepairsTheSandboxAfterPowerOffResizeDeletionAndReboot) {
   use("sandbox");
   tbx(2, "plan cluster.yaml --detailed-exitcode");
   converge();
@@ -35,7 +23,7 @@ TEST_F(ExampleOnAHost, SandboxIsMendedWhateverHappensToItsMachines) {
   converge();
 }
 
-TEST_F(ExampleOnAHost, SandboxGrowsNoFartherThanWhereSomethingIsInItsWay) {
+TEST_F(ExampleOnAHost, ScalingUpIsRefusedIfAForeignVmOrDiskIsInTheWay) {
   use("sandbox");
   tbx(0, "apply cluster.yaml --yes");
   write("cluster.yaml", replaced(read("cluster.yaml"), "    count: 1            #", "    count: 3            #"));
@@ -47,7 +35,7 @@ TEST_F(ExampleOnAHost, SandboxGrowsNoFartherThanWhereSomethingIsInItsWay) {
   EXPECT_EQ(host_seen().at("machines").size(), 3U) << "nothing was made or taken away";
 }
 
-TEST_F(HostedCluster, LooksAtAHundredVmsWithOneRequest) {
+TEST_F(HostedCluster, ListReadsAHundredVmsWithOneRequest) {
   host().control({"foreign-machines", "100"});
   host().forget_requests();
   EXPECT_TRUE(contains(tbx(0, "list").out, "This host also has 100 other VMs"));

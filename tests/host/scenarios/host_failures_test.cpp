@@ -4,9 +4,8 @@
 #include <set>
 #include <sstream>
 
-#include "tests/support/lab/hosted_cluster.h"
+#include "tests/host/support/hosted_cluster.h"
 #include "tests/support/places.h"
-#include "tests/support/sanitizer.h"
 #include "tests/support/texts/table.h"
 
 namespace tbx::test {
@@ -17,8 +16,8 @@ namespace fs = std::filesystem;
 const std::string table_file = source_root() + "/tests/host/scenarios/host_failures.md";
 
 struct Mishap {
-  std::string number;  ///< of the list that the table was made from; empty: ours
-  std::string name;    ///< empty: it can't be produced, and `tells` says why
+  std::string number;  ///< in the list of other projects' reports; empty for a row that is not in it
+  std::string name;    ///< empty if the row has no scenario; `tells` then says why
   std::string before;
   std::string disturbance;
   std::string exit;
@@ -41,7 +40,6 @@ class HostFailure : public HostedCluster, public testing::WithParamInterface<Mis
  protected:
   void SetUp() override {
     HostedCluster::SetUp();
-    if (is_sanitized) GTEST_SKIP() << "other stories on a host run the same code of tbx, and these take minutes";
     if (IsSkipped()) return;
     write("cluster.yaml", replaced(read("cluster.yaml"), "  workers: {count: 1}\n  addons: [cilium]\n",
                                    "  controlPlane: {memory: 2Gi}\n"
@@ -49,7 +47,7 @@ class HostFailure : public HostedCluster, public testing::WithParamInterface<Mis
                                    "  deadlines: {stop-machine: 9s, await-address: 60s}\n"));
   }
 
-  /// "count: 1 => count: 0".
+  /// Edits the cluster file. `change` is like "count: 1 => count: 0".
   static void edit(const std::string& change) {
     const std::string arrow = " => ";
     const std::size_t place = change.find(arrow);
@@ -57,7 +55,9 @@ class HostFailure : public HostedCluster, public testing::WithParamInterface<Mis
     write("cluster.yaml", replaced(read("cluster.yaml"), from, change.substr(place + arrow.size())));
   }
 
-  /// Since when each VM runs, by its ID.
+  static void leave_out_the_worker() { edit("workers: {count: 1 => workers: {count: 0"); }
+
+  /// The start time of each running VM, by its ID.
   static std::map<std::string, std::int64_t> running() {
     std::map<std::string, std::int64_t> since;
     if (!exists("host/host.json")) return since;
@@ -67,12 +67,12 @@ class HostFailure : public HostedCluster, public testing::WithParamInterface<Mis
     return since;
   }
 
-  /// A fault that no cmdlet met is still planned.
+  /// Expects that a cmdlet met each fault: one that none met would still be planned.
   static void expect_that_it_happened() {
     EXPECT_TRUE(nlohmann::json::parse(read("host/host.json")).at("faults").empty());
   }
 
-  /// Words parted by ";".
+  /// Carries out a disturbance or a remedy of the table. ";" separates its steps.
   void disturb(const std::string& all) {
     for (const std::string& one : parts_of(all, ';')) {
       const std::vector<std::string> words = quoted_words_of(one);
@@ -94,10 +94,11 @@ class HostFailure : public HostedCluster, public testing::WithParamInterface<Mis
   }
 };
 
-TEST_P(HostFailure, IsToldWithItsRemedyAndTheNextApplyGoesOn) {
+TEST_P(HostFailure, ApplyReportsTheFailureAndSucceedsAfterTheRemedy) {
   const Mishap& mishap = GetParam();
   const std::vector<std::string> before = parts_of(mishap.before, ';');
   if (before.front() == "cluster") converge_or_copy("failures");
+  if (before.front() == "nothing") leave_out_the_worker();
   if (before.size() > 1) edit(before[1]);
   disturb(mishap.disturbance);
   const auto before_apply = running();
@@ -118,7 +119,7 @@ class HostTrouble : public HostFailure {
   std::string machines() const { return host().control({"show"}); }
 };
 
-TEST_F(HostTrouble, OfAVmThatDoesNotStartWithItsNewSizeGivesItsOldOneBack) {
+TEST_F(HostTrouble, AVmThatCannotStartWithItsNewSizeGetsItsOldSizeBack) {
   converge_or_copy("failures");
   edit("memory: 2Gi => memory: 20Gi");
   EXPECT_TRUE(contains(tbx(1, "apply cluster.yaml --yes").err, "does not have enough free memory"));
@@ -128,7 +129,7 @@ TEST_F(HostTrouble, OfAVmThatDoesNotStartWithItsNewSizeGivesItsOldOneBack) {
   tbx(0, "plan cluster.yaml --detailed-exitcode");
 }
 
-TEST_F(HostTrouble, WithADiskThatWasMadeOnlyHalfIsMendedByOneApply) {
+TEST_F(HostTrouble, OneApplyRepairsAHalfWrittenDisk) {
   const std::string disk = "host/drives/C/vm/tbx/lab/lab-worker-01/lab-worker-01.vhdx";
   for (const std::string option : {"", " --replace lab-worker-01"}) {
     host().reset();
@@ -143,7 +144,7 @@ TEST_F(HostTrouble, WithADiskThatWasMadeOnlyHalfIsMendedByOneApply) {
   }
 }
 
-TEST_F(HostTrouble, ThatLetsAFirstApplyBeRefusedLeavesNothingBehind) {
+TEST_F(HostTrouble, ARefusedFirstApplyLeavesNothingBehind) {
   disturb("hide-switch");
   tbx(3, "apply cluster.yaml --yes");
   EXPECT_FALSE(exists("w.json.out/lab/secrets.yaml"));
@@ -153,7 +154,7 @@ TEST_F(HostTrouble, ThatLetsAFirstApplyBeRefusedLeavesNothingBehind) {
 INSTANTIATE_TEST_SUITE_P(EachOfTheTable, HostFailure, testing::ValuesIn(mishaps(true)),
                          [](const testing::TestParamInfo<Mishap>& each) { return each.param.name; });
 
-TEST(HostFailures, AreInTheTableEachWithItsTestOrWithTheReasonForNone) {
+TEST(HostFailures, EachReportedFailureHasAScenarioOrAReasonForNone) {
   std::set<std::string> numbers;
   for (const Mishap& mishap : mishaps(true)) numbers.insert(mishap.number);
   for (const Mishap& mishap : mishaps(false)) {

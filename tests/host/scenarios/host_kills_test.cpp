@@ -1,30 +1,28 @@
-// tbx is killed behind each of its requests to a host: PowerShell still does what it was asked, and nobody hears of it.
+// tbx is killed after a request to the host. PowerShell still carries the request out, and nobody reads the answer.
 #include <cstdlib>
 #include <set>
 
 #include "providers/support/tools/local_tools.h"
+#include "tests/host/support/hosted_cluster.h"
 #include "tests/support/environment_variable.h"
-#include "tests/support/lab/hosted_cluster.h"
 #include "tests/support/places.h"
-#include "tests/support/sanitizer.h"
 
 namespace tbx::test {
 namespace {
 
 namespace fs = std::filesystem;
 
-/// Two tests share the lines of a story, the odd and the even ones, for the sake of time.
+/// The parameter is the first line after which tbx is killed. Two tests share a scenario's lines, to run in parallel.
 class KilledOnAHost : public HostedCluster, public testing::WithParamInterface<int> {
  protected:
   void SetUp() override {
-    if (is_sanitized) GTEST_SKIP() << "the tbx that is killed runs no test's code, and this takes minutes";
     HostedCluster::SetUp();
     if (IsSkipped()) return;
     write("cluster.yaml", replaced(read("cluster.yaml"), "addons: [cilium]", "addons: []"));
     program_.emplace("TBX_UNDER_TEST", built_program());
   }
 
-  /// False: it came to its end before so many lines.
+  /// Runs an apply that is killed after this many lines. Returns false if the apply finished first.
   bool is_killed_behind(int lines) const {
     host().kill_asker_after(lines);
     const auto output =
@@ -42,7 +40,7 @@ class KilledOnAHost : public HostedCluster, public testing::WithParamInterface<i
     return !came_to_its_end;
   }
 
-  /// All that lies in the cluster's folder, but for the IDs of VMs.
+  /// The files in the cluster's folder, without the IDs of VMs in their names.
   std::set<std::string> left_over() const {
     std::set<std::string> files;
     const fs::path folder = host().drive() / "vm";
@@ -57,14 +55,14 @@ class KilledOnAHost : public HostedCluster, public testing::WithParamInterface<i
 
   static std::size_t machines_there() { return nlohmann::json::parse(read("host/host.json")).at("machines").size(); }
 
-  /// From where `begin` takes it, killed behind the first line, the second, and so on, and each time brought to its
-  /// end.
+  /// For one line after another: calls `begin`, kills an apply after that line, and expects the next apply to leave
+  /// what an undisturbed one leaves.
   void kill_behind_each_line(const std::function<void()>& begin) {
     begin();
     tbx(0, "apply cluster.yaml --yes");
     const std::set<std::string> expected = left_over();
     const std::size_t machines = machines_there();
-    // Behind every line it takes a quarter of an hour, which `make proof` gives it.
+    // Only `make proof` has the time for a kill after every line.
     const int step = std::getenv("TBX_EVERY_KILL") != nullptr ? 2 : 6;
     int lines = GetParam();
     for (; lines < 100; lines += step) {
@@ -76,15 +74,15 @@ class KilledOnAHost : public HostedCluster, public testing::WithParamInterface<i
       EXPECT_EQ(machines_there(), machines);
       if (HasFailure()) return;
     }
-    EXPECT_GT(lines, 8) << "it was killed";
-    EXPECT_LT(lines, 100) << "it came to its end";
+    EXPECT_GT(lines, 8) << "the apply must have been killed";
+    EXPECT_LT(lines, 100) << "the apply must finish at last";
   }
 
  private:
   std::optional<EnvironmentVariable> program_;
 };
 
-TEST_P(KilledOnAHost, ACreateConvergesWhereverItWas) {
+TEST_P(KilledOnAHost, AKilledFirstApplyIsFinishedByTheNextOne) {
   kill_behind_each_line([this] {
     host().reset();
     fs::remove_all("w.json.out");
@@ -92,7 +90,7 @@ TEST_P(KilledOnAHost, ACreateConvergesWhereverItWas) {
   });
 }
 
-TEST_P(KilledOnAHost, AScaleDownConvergesWhereverItWas) {
+TEST_P(KilledOnAHost, AKilledScaleDownIsFinishedByTheNextApply) {
   kill_behind_each_line([] {
     converge_or_copy("scale-down");
     write("cluster.yaml", replaced(read("cluster.yaml"), "workers: {count: 1}", "workers: {count: 0}"));

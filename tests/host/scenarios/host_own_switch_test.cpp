@@ -1,6 +1,6 @@
 // A cluster with a switch of its own, made by tbx's scripts on a host whose Default Switch moves with each restart; and
 // one that moves there while it runs.
-#include "tests/support/lab/hosted_cluster.h"
+#include "tests/host/support/hosted_cluster.h"
 
 namespace tbx::test {
 namespace {
@@ -9,7 +9,7 @@ using nlohmann::json;
 
 class OwnSwitchOnAHost : public HostedCluster {};
 
-TEST_F(OwnSwitchOnAHost, LeadsToTheClusterAfterARestartAndGoesWithIt) {
+TEST_F(OwnSwitchOnAHost, TheOwnSwitchSurvivesARebootAndIsDestroyedWithTheCluster) {
   write("cluster.yaml", replaced(read("cluster.yaml"),
                                  "  workers:", "  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: true}\n  workers:"));
   converge();
@@ -24,13 +24,13 @@ TEST_F(OwnSwitchOnAHost, LeadsToTheClusterAfterARestartAndGoesWithIt) {
   EXPECT_FALSE(left.contains("own_switch")) << "the switch is gone, too";
 }
 
-TEST_F(OwnSwitchOnAHost, IsWhereALivingClusterMovesWhileItRunsAndBack) {
+TEST_F(OwnSwitchOnAHost, ARunningClusterMovesToItsOwnSwitchAndBack) {
   const std::string file = read("cluster.yaml");
   const auto switch_to = [&](const char* own_switch) {
     write("cluster.yaml",
           replaced(file, "  workers:", std::string("  network: {ownSwitch: ") + own_switch + "}\n  workers:"));
   };
-  converge();
+  converge_or_copy("default");
   const json before = host_seen().at("machines").at(0);
   switch_to("true");
   converge();

@@ -1,7 +1,7 @@
 // A lab sleeps over night on a host that is shut down in between, as laptops are.
 #include <algorithm>
 
-#include "tests/support/lab/hosted_cluster.h"
+#include "tests/host/support/hosted_cluster.h"
 
 namespace tbx::test {
 namespace {
@@ -16,8 +16,8 @@ class AsleepOnAHost : public HostedCluster {
   }
 };
 
-TEST_F(AsleepOnAHost, StaysSoWhenWindowsRestartsAndWakesInTheMorning) {
-  converge_or_copy("stops");
+TEST_F(AsleepOnAHost, AStoppedClusterStaysOffAcrossARebootUntilItIsStarted) {
+  converge_or_copy("default");
   EXPECT_TRUE(contains(tbx(0, "stop cluster.yaml --yes").out, "lab is stopped: 2 VMs are off, "));
   EXPECT_TRUE(all_machines_are("off"));
 

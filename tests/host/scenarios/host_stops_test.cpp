@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 
 #include "providers/talos/node_reach.h"
+#include "tests/host/support/hosted_cluster.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/fakes/open_port.h"
-#include "tests/support/lab/hosted_cluster.h"
 #include "tests/support/places.h"
 
 namespace tbx::test {
@@ -17,15 +17,15 @@ namespace {
 
 class HostStops : public HostedCluster {
  protected:
-  /// Converged, and its worker is to have other processors: it has to be off for that.
+  /// Starts with a running cluster, and edits the worker's CPUs, for which the worker has to be off.
   void begin(const std::string& deadline) {
-    converge_or_copy("stops");
+    converge_or_copy("default");
     write("cluster.yaml", replaced(read("cluster.yaml"), "workers: {count: 1}", "workers: {count: 1, cpus: 4}") +
                               "  deadlines: {stop-machine: " + deadline + "}\n");
     host().forget_requests();
   }
 
-  /// "ask", "turn-off": how VMs were stopped, without mere looks.
+  /// How tbx asked to stop VMs: "ask" or "turn-off". Requests that only read the state are left out.
   std::vector<std::string> requests_to_stop() const {
     std::vector<std::string> requests;
     for (const StandInHost::Request& request : host().requests()) {
@@ -47,7 +47,7 @@ TEST_F(HostStops, TheGuestIsAskedOnceAndLeftToShutDown) {
   EXPECT_EQ(applied.err.find("warning"), std::string::npos) << applied.err;
 }
 
-TEST_F(HostStops, WhosePlugWasPulledIsToldThenAndAfterwards) {
+TEST_F(HostStops, AHardPowerOffIsReportedAtOnceAndInTheSummary) {
   begin("12s");
   host().control({"set", "lab-worker-01", "ignoresShutdown=true"});
   const CommandResult applied = tbx(0, "apply cluster.yaml --yes");
@@ -76,7 +76,7 @@ TEST_F(HostStops, AStartedNodeIsNotTakenForOneThatIsOff) {
   EXPECT_EQ(applied.err.find("FAILED"), std::string::npos) << applied.err;
 }
 
-/// Of Talos on a host's guests only what shuts them down: a talosctl, and the ports on which it is looked for.
+/// A talosctl that only shuts down the host's guests, and the open ports by which tbx finds Talos.
 class ShuttingDownTalos {
  public:
   /// `addresses`: lines of a name, a MAC and an address.
@@ -87,7 +87,7 @@ class ShuttingDownTalos {
     std::string script = "#!/bin/sh\necho \"$*\" >>talosctl.log\ncase \"$*\" in\n";
     std::istringstream lines(addresses);
     for (std::string line; std::getline(lines, line);) {
-      if (!line.starts_with("lab-")) continue;  // what PowerShell says of itself
+      if (!line.starts_with("lab-")) continue;  // skips PowerShell's banner
       std::istringstream words(line);
       std::string name, mac, address;
       words >> name >> mac >> address;
@@ -108,7 +108,7 @@ class ShuttingDownTalos {
   EnvironmentVariable program_;
 };
 
-TEST_F(HostStops, TalosIsAskedFirstAndWhereItWillHyperVIsNot) {
+TEST_F(HostStops, HyperVIsNotAskedToStopANodeThatTalosShutsDown) {
   host().control({"quiet-switch", "LAN", StandInHost::own_loopback_address()});
   write("cluster.yaml", replaced(read("cluster.yaml"), "hyperv: {", "hyperv: {switch: LAN, "));
   converge();

@@ -1,10 +1,10 @@
-// What stands in a file, and what opens the cluster, on their way to PowerShell: values go as data only, secrets never.
+// Values of the cluster file reach PowerShell only as data, and secrets never reach it.
 #include <set>
 
 #include "providers/hyperv/host_scripts.h"
 #include "providers/support/powershell/powershell_envelope.h"
 #include "specs/embedded.h"
-#include "tests/support/lab/hosted_cluster.h"
+#include "tests/host/support/hosted_cluster.h"
 
 namespace tbx::test {
 namespace {
@@ -13,7 +13,7 @@ using nlohmann::json;
 
 class ValueOnItsWay : public HostedCluster {
  protected:
-  /// Five kinds of single quotes, what expands, what ends a command, wildcards, and letters of everywhere.
+  /// A text with five kinds of single quotes, expansions, command separators, wildcards and non-ASCII letters.
   static std::string hostile() {
     return "a' \xE2\x80\x98"
            "b\xE2\x80\x99; throw 'broken out' ;\xE2\x80\x9A\xE2\x80\x9B $(throw 'run') ${x} `n & [x] "
@@ -31,7 +31,7 @@ class ValueOnItsWay : public HostedCluster {
   }
 };
 
-TEST_F(ValueOnItsWay, ArrivesUnchangedAndNeverStandsInAScriptOrACommandLine) {
+TEST_F(ValueOnItsWay, HostileValuesArriveUnchangedAndNeverInAScriptOrCommandLine) {
   const std::string folder = "C:\\vm " + hostile();
   const std::string name = hostile() + "*? \"\n" + std::string(300, 'x');
   json spec = {{"apiVersion", "tbx/v1"},
@@ -58,7 +58,7 @@ TEST_F(ValueOnItsWay, ArrivesUnchangedAndNeverStandsInAScriptOrACommandLine) {
   tbx(0, "destroy cluster.yaml --yes");
 }
 
-TEST_F(ValueOnItsWay, IsRefusedAsANameOrALabel) {
+TEST_F(ValueOnItsWay, HostileNamesAndLabelsAreRefused) {
   const std::string spec = read("cluster.yaml");
   for (const std::string& change :
        {"metadata: {name: \"" + std::string("l$(x)\"}"), std::string("metadata: {name: \"[x]*?\"}"),
@@ -70,7 +70,7 @@ TEST_F(ValueOnItsWay, IsRefusedAsANameOrALabel) {
   EXPECT_TRUE(contains(expect(1, "validate cluster.yaml").err, "label"));
 }
 
-/// All texts of a YAML file that are long enough to be no word, such as keys and tokens.
+/// The words of a YAML file that are long enough to be keys or tokens.
 std::vector<std::string> long_words_of(const std::string& text) {
   std::vector<std::string> found;
   std::istringstream stream(text);
@@ -80,7 +80,7 @@ std::vector<std::string> long_words_of(const std::string& text) {
   return found;
 }
 
-TEST_F(ValueOnItsWay, IsNoSecret) {
+TEST_F(ValueOnItsWay, NoSecretIsSentToPowerShell) {
   converge();
   std::string sent;
   for (const auto& request : host().requests()) sent += request.script + request.arguments.dump();

@@ -1,5 +1,5 @@
-// Which disks beside those of found VMs nothing uses, by tbx's own script on a host that keeps state.
-#include "tests/support/fakes/traced_scripts.h"
+// The script that finds unused disks beside the disks of the VMs that tbx adopts.
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -11,7 +11,7 @@ class AdoptLookScript : public TracedScripts {
   }
 };
 
-TEST_F(AdoptLookScript, FindsDisksThatNoVmAndNoOtherDiskNeeds) {
+TEST_F(AdoptLookScript, AdoptFindsDisksThatNoVmAndNoOtherDiskNeeds) {
   run("$null = New-Item -ItemType Directory -Force C:\\disks, C:\\other\n"
       "$null = Hyper-V\\New-VM -Name n1 -Generation 2 -MemoryStartupBytes 4GB -NewVHDPath C:\\disks\\n1.vhdx "
       "-NewVHDSizeBytes 20GB\n"

@@ -4,7 +4,7 @@
 #include "providers/hyperv/host_look.h"
 #include "providers/hyperv/mark_text.h"
 #include "specs/quantity.h"
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -13,7 +13,7 @@ using nlohmann::json;
 
 class AdoptScripts : public TracedScripts {
  protected:
-  /// Its disk lies beside those of others, as in Hyper-V's own folder.
+  /// Makes a VM whose disk lies beside foreign disks, as in Hyper-V's own folder.
   void make_machine_by_script(const std::string& notes) {
     host().reset();
     put("C/disks/other.vhdx", "somebody else's");
@@ -62,7 +62,7 @@ void AdoptScripts::touch_nothing_of_anybody_else() {
   EXPECT_TRUE(contains(say("machine-release"), "TBX_NOT_OURS tbx made the VM n1"));
 }
 
-TEST_F(AdoptScripts, ChangeOnlyTheNotesAndGiveThemBack) {
+TEST_F(AdoptScripts, AdoptingChangesOnlyTheNotesAndReleasingRestoresThem) {
   make_machine_by_script("made by Ann");
   EXPECT_EQ(adopt(), "adopted");
   EXPECT_EQ(adopt(), "kept") << "twice is once";
@@ -86,7 +86,7 @@ TEST_F(AdoptScripts, ChangeOnlyTheNotesAndGiveThemBack) {
   expect_executed(95, {"machine-adopt", "machine-release"});
 }
 
-TEST_F(AdoptScripts, LeaveAVmItsNameAndKnowItByItsNode) {
+TEST_F(AdoptScripts, AnAdoptedVmKeepsItsNameAndIsKnownByItsNode) {
   make_machine_by_script("");
   const json node{{"node", "lab-worker-01"}};
   json mark = json::parse(mark_of("c1", "lab-worker-01"));
@@ -103,7 +103,7 @@ TEST_F(AdoptScripts, LeaveAVmItsNameAndKnowItByItsNode) {
   EXPECT_EQ(read_host(look())->machines.at(0).name, "n1");
 }
 
-TEST_F(AdoptScripts, LetTheDiskBeGrownAndDeletedAndNoneBesideIt) {
+TEST_F(AdoptScripts, AnAdoptedDiskCanBeGrownAndDeletedButNotItsNeighbours) {
   make_machine_by_script("");
   expect_thrown("TBX_ELSEWHERE", "disk-delete", disk());
   EXPECT_EQ(adopt(), "adopted");

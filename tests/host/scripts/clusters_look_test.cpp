@@ -2,7 +2,7 @@
 #include "engine/facts/clusters_on_host.h"
 #include "providers/hyperv/host_look.h"
 #include "providers/hyperv/mark_text.h"
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -23,7 +23,7 @@ class ClustersOfAHost : public TracedScripts {
   }
 };
 
-TEST_F(ClustersOfAHost, AreAllSeenWithTheirDisksInAnyFolder) {
+TEST_F(ClustersOfAHost, AllClustersAreListedWithTheirDisksInAnyFolder) {
   make_node_of("home", "C:\\vm", "020000000A01");
   make_node_of("work", "C:\\elsewhere", "020000000A02");
   control({"foreign-machine", "build-server"});
@@ -43,7 +43,7 @@ TEST_F(ClustersOfAHost, AreAllSeenWithTheirDisksInAnyFolder) {
       << "only those of the cluster";
 }
 
-TEST_F(ClustersOfAHost, AreNoneWhereTbxMadeNothing) {
+TEST_F(ClustersOfAHost, AnEmptyHostHasNoClusters) {
   const json seen = look({{"cluster", ""}, {"clusterId", ""}});
   EXPECT_EQ(seen.at("disks"), json::array());
   EXPECT_EQ(seen.at("machines"), json::array());

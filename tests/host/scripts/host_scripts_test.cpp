@@ -8,8 +8,8 @@
 #include "providers/hyperv/mark_text.h"
 #include "providers/support/disks/vhdx_places.h"
 #include "specs/quantity.h"
+#include "tests/host/support/traced_scripts.h"
 #include "tests/support/fakes/downloads/boot_images.h"
-#include "tests/support/fakes/traced_scripts.h"
 
 namespace tbx::test {
 namespace {

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "specs/base/sha256.h"
+#include "tests/host/support/traced_scripts.h"
 #include "tests/support/fakes/http_server.h"
-#include "tests/support/fakes/traced_scripts.h"
 
 namespace tbx::test {
 namespace {

@@ -1,6 +1,6 @@
 // Where boot images lie on a host: with the disks, unless the file names a folder, or an earlier tbx left them beside
 // it.
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {

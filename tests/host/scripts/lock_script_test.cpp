@@ -1,7 +1,7 @@
 // The lock beside a cluster's disks, as tbx's script takes it on a host that keeps state.
 #include <unistd.h>
 
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -10,7 +10,7 @@ using nlohmann::json;
 
 class LockScript : public TracedScripts {};
 
-TEST_F(LockScript, GivesTheLockToOneAtATimeAndTakesItFromTheDead) {
+TEST_F(LockScript, OneProcessHoldsTheLockAndADeadOneLosesIt) {
   const json mine{{"token", "a"}, {"from", "tbx apply"}, {"process", 0}, {"release", false}};
   const auto as = [&](const json& changed) {
     json all = mine;

@@ -1,6 +1,6 @@
-// What stands in a mark is what was written, though the scripts write it anew, and folders have all sorts of names.
+// A mark keeps its text although the scripts rewrite it, whatever characters a folder's name has.
 #include "providers/hyperv/mark_text.h"
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -9,7 +9,7 @@ using nlohmann::json;
 
 class MarkScripts : public TracedScripts {};
 
-TEST_F(MarkScripts, KeepTextsOfPeople) {
+TEST_F(MarkScripts, AMarkKeepsSpecialCharactersThroughAllScripts) {
   Mark mark = read_mark(mark_of("c1")).mark;
   mark.made_from = "C:\\J\u00f6rg's \"lab\" ]]> <b>&amp;\r\n\t$(whoami) `n %TEMP% \u732b\\cluster.yaml";
   mark.is_protected = mark.is_asleep = true;

@@ -1,7 +1,7 @@
 // The switch that belongs to one cluster alone, as tbx's scripts make it on a host that keeps state: two network cards
 // a VM, and an address of the host that stays when Windows restarts.
 #include "providers/hyperv/mark_text.h"
-#include "tests/support/fakes/traced_scripts.h"
+#include "tests/host/support/traced_scripts.h"
 
 namespace tbx::test {
 namespace {
@@ -24,7 +24,7 @@ class OwnSwitchScripts : public TracedScripts {
   }
   std::string delete_switch() { return say("switch-delete", about_cluster({})); }
 
-  /// Switches of the VM's cards by MAC, as "020000000A01 Default Switch, 020000000B01 tbx-lab".
+  /// The MAC and the switch of each of the VM's cards, as "020000000A01 Default Switch, 020000000B01 tbx-lab".
   std::string cards() {
     return run("@{cards = @(Hyper-V\\Get-VMNetworkAdapter -VMName n1 | ForEach-Object { $_.MacAddress + ' ' + "
                "$_.SwitchName }) -join ', '}")
@@ -37,7 +37,7 @@ class OwnSwitchScripts : public TracedScripts {
   }
 };
 
-TEST_F(OwnSwitchScripts, GiveTheHostAnAddressThatStaysAndEachNodeASecondCard) {
+TEST_F(OwnSwitchScripts, TheOwnSwitchGivesTheHostAFixedAddressAndEachNodeASecondCard) {
   host().reset();
   EXPECT_EQ(look().at("ownSwitch"), json::object());
   EXPECT_EQ(make_switch(), "created");
@@ -63,7 +63,7 @@ TEST_F(OwnSwitchScripts, GiveTheHostAnAddressThatStaysAndEachNodeASecondCard) {
   expect_executed(90, {"switch-create", "switch-delete"});
 }
 
-TEST_F(OwnSwitchScripts, BringBackASwitchThatSomebodyRemovedUnderItsNodes) {
+TEST_F(OwnSwitchScripts, ARemovedSwitchIsCreatedAgainAndItsNodesReconnected) {
   host().reset();
   EXPECT_EQ(make_switch(), "created");
   make_machine();
@@ -73,13 +73,13 @@ TEST_F(OwnSwitchScripts, BringBackASwitchThatSomebodyRemovedUnderItsNodes) {
   EXPECT_EQ(cards(), "020000000A01 Default Switch, 020000000B01 tbx-lab");
 }
 
-TEST_F(OwnSwitchScripts, MakeAVmAnewWithTwoCardsAfterItsClusterHasMovedBack) {
+TEST_F(OwnSwitchScripts, ANewVmGetsTwoCardsAfterItsClusterHasMovedBack) {
   host().reset();
   make_machine(true);
   EXPECT_EQ(cards(), "020000000A01 Default Switch, 020000000B01 Default Switch");
 }
 
-TEST_F(OwnSwitchScripts, TouchNothingOfAnybodyElse) {
+TEST_F(OwnSwitchScripts, AForeignSwitchOrARoutedSubnetIsRefused) {
   host().reset();
   EXPECT_TRUE(contains(give_address(), "TBX_NOT_OURS the host has no switch tbx-lab"));
   control({"private-switch", "tbx-lab"});
@@ -93,7 +93,7 @@ TEST_F(OwnSwitchScripts, TouchNothingOfAnybodyElse) {
   EXPECT_TRUE(contains(give_address(), "TBX_TAKEN this computer reaches the network 10.0.0.0/8 through VPN"));
 }
 
-TEST_F(OwnSwitchScripts, MoveANodeThatRunsToTheOwnSwitchAndBack) {
+TEST_F(OwnSwitchScripts, ARunningNodeMovesToTheOwnSwitchAndBack) {
   host().reset();
   EXPECT_EQ(say("disk-create"), "created");
   EXPECT_EQ(say("machine-create"), "created");

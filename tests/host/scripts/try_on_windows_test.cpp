@@ -7,19 +7,18 @@
 
 #include "providers/support/tools/local_tools.h"
 #include "specs/versions/versions.h"
+#include "tests/host/support/shared_engine_host.h"
 #include "tests/support/command_line.h"
 #include "tests/support/environment_variable.h"
 #include "tests/support/fakes/downloads/boot_images.h"
-#include "tests/support/fakes/stand_in_host.h"
 #include "tests/support/places.h"
-#include "tests/support/sanitizer.h"
 
 namespace tbx::test {
 namespace {
 
 namespace fs = std::filesystem;
 
-/// Where the file `die` is, it kills the script once the cluster is there.
+/// A wrapper of tbx. If the file `die` exists, it kills the script once the cluster is up.
 constexpr const char* tbx_program = R"(#!/usr/bin/env bash
 export TBX_HOSTS_FILE=$PWD/hosts TBX_LOG=$PWD/tbx.log
 if [[ $1 == drift && -e {0}/die ]]; then rm {0}/die; kill -9 $PPID; exit 1; fi
@@ -32,7 +31,7 @@ fi
 exec {1} "$@"
 )";
 
-/// Answers as the guests of the host would. About their clocks it says nothing, with many names.
+/// A talosctl that answers for the host's guests. Asked for a clock, it fails with a text full of private names.
 constexpr const char* talosctl = R"(#!/usr/bin/env bash
 mark=$(grep -o '"mac.*tbx-try-cp-01.*' "$TBX_HOST_STATE" | tr -d '\\"')
 address=$(sed 's/.*node_address:\([0-9.]*\).*/\1/' <<<"$mark")
@@ -46,7 +45,6 @@ esac
 class TryOnAHost : public CommandTest {
  protected:
   void SetUp() override {
-    if (is_sanitized) GTEST_SKIP() << "the tbx that it starts runs no test's code, and this takes minutes";
     if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
     host_.emplace("host");
     const std::string here = fs::current_path().string();
@@ -71,7 +69,7 @@ class TryOnAHost : public CommandTest {
     fs::permissions("bin/" + name, fs::perms::owner_all);
   }
 
-  /// What it printed; "killed" where it came to no end.
+  /// Runs the script, and returns its output, or "killed".
   static std::string try_it(int code) {
     const auto output = LocalTools().run({.tool = "tried-script", .arguments = {}, .deadline_seconds = 300});
     if (!output) return "killed";
@@ -88,11 +86,11 @@ class TryOnAHost : public CommandTest {
     EXPECT_TRUE(contains(report(), "\n" + point + ": " + verdict + ", ")) << point << "\n" << report();
   }
 
-  std::optional<StandInHost> host_;
+  std::optional<SharedEngineHost> host_;
   std::optional<EnvironmentVariable> tried_;
 };
 
-TEST_F(TryOnAHost, TakesBackWhatAKilledRunLeftAndWhatItMakesAndNamesNobody) {
+TEST_F(TryOnAHost, TheTrialCleansUpAfterAKilledRunAndReportsNoNames) {
   const std::string before = machines();
   write("die", "");
   EXPECT_EQ(try_it(0), "killed");
@@ -112,7 +110,7 @@ TEST_F(TryOnAHost, TakesBackWhatAKilledRunLeftAndWhatItMakesAndNamesNobody) {
   EXPECT_FALSE(is_folder_there());
 }
 
-TEST_F(TryOnAHost, LooksInTheMorningWhatHasBecomeOfTheEvening) {
+TEST_F(TryOnAHost, TheTrialChecksAfterARebootWhatItLeftRunning) {
   const std::string before = machines();
   {
     const EnvironmentVariable evening("TRIED_PART", "-Leave");
@@ -130,7 +128,7 @@ TEST_F(TryOnAHost, LooksInTheMorningWhatHasBecomeOfTheEvening) {
   EXPECT_TRUE(contains(try_it(1), "begin with -Leave"));
 }
 
-TEST_F(TryOnAHost, MakesNothingWhereItCanNotGoWell) {
+TEST_F(TryOnAHost, TheTrialCreatesNothingWithoutMemoryOrBesideAForeignVm) {
   host_->control({"host", "freeBytes=4000000000"});
   EXPECT_TRUE(contains(try_it(1), "3.7 GB of memory are free"));
   host_->control({"foreign-machine", "tbx-try-cp-01"});

@@ -35,7 +35,7 @@ struct ConnectingNodes : testing::Test {
     host.asked.clear();
   }
 
-  /// Whether the cards were connected to the cluster's own switch, for each time; then the error.
+  /// Moves the nodes. Returns where each request connected the cards, followed by the error, if any.
   std::vector<std::string> connect(bool is_own) {
     const Status status = provider.apply(ConnectNodes{"lab", "tbx-lab", is_own}, {spec, found, [](const auto&) {}}, {});
     std::vector<std::string> done;
@@ -53,29 +53,29 @@ struct ConnectingNodes : testing::Test {
 
 using Done = std::vector<std::string>;
 
-TEST_F(ConnectingNodes, IsDoneWhenTheHostReachesEachNodeThatItReachedBefore) {
+TEST_F(ConnectingNodes, AMoveSucceedsIfTheHostStillReachesEachNode) {
   where_talos_answers.insert("10.77.5.11");
   EXPECT_EQ(connect(true), Done{"own"});
 }
 
-TEST_F(ConnectingNodes, ConnectsAllAsBeforeWhereTheHostDoesNotReachOne) {
+TEST_F(ConnectingNodes, AMoveIsRolledBackIfOneNodeBecomesUnreachable) {
   EXPECT_EQ(connect(true), (Done{"own", "back",
                                  "this computer did not reach n at 10.77.5.11 on the switch tbx-lab, so all nodes are "
                                  "back on the switch Default Switch"}));
 }
 
-TEST_F(ConnectingNodes, SaysThatItRolledBackSoThatTheApplyDoesNotTryAgain) {
+TEST_F(ConnectingNodes, ARolledBackMoveSaysSoAndIsNotRetried) {
   const Status status = provider.apply(ConnectNodes{"lab", "tbx-lab", true}, {spec, found, [](const auto&) {}}, {});
   ASSERT_FALSE(status);
   EXPECT_TRUE(status.error().was_rolled_back);
 }
 
-TEST_F(ConnectingNodes, ExpectsNothingOfNodesThatWereSilentBefore) {
+TEST_F(ConnectingNodes, AMoveIgnoresNodesThatWereUnreachableBefore) {
   where_talos_answers.clear();
   EXPECT_EQ(connect(true), Done{"own"});
 }
 
-TEST_F(ConnectingNodes, NeedsNoProofOnTheWayBack) { EXPECT_EQ(connect(false), Done{"back"}); }
+TEST_F(ConnectingNodes, AMoveBackDoesNotProbeTheNodes) { EXPECT_EQ(connect(false), Done{"back"}); }
 
 }  // namespace
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// Talos' disk image: fetched by the host, unpacked by tbx, and then the host's to copy.
+// Talos' disk image: the host fetches it, tbx unpacks it, and the host copies it for each node.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -42,7 +42,7 @@ struct Fetched {
   Observed found;
 };
 
-TEST(DiskImage, IsUnpackedBesideWhatWasFetchedAndTakesItsPlace) {
+TEST(DiskImage, TheUnpackedDiskImageReplacesTheDownload) {
   Fetched stage;
   ASSERT_TRUE(stage.apply({}));
   EXPECT_TRUE(fs::exists(stage.folder / "v1.12.4-amd64.vhdx"));
@@ -52,7 +52,7 @@ TEST(DiskImage, IsUnpackedBesideWhatWasFetchedAndTakesItsPlace) {
   EXPECT_EQ(asked.at("mustVerify"), true);
 }
 
-TEST(DiskImage, ThatIsOnlyHalfUnpackedIsNotThere) {
+TEST(DiskImage, AHalfUnpackedDiskImageIsNotKept) {
   Fetched stage;
   EXPECT_FALSE(stage.apply(failure(ErrorKind::cancelled, "stopped")));
   EXPECT_FALSE(fs::exists(stage.folder / "v1.12.4-amd64.vhdx"));
@@ -84,7 +84,7 @@ class FilesFarAway : public HostFiles {
   test::TemporaryFolder folder_;
 };
 
-TEST(DiskImage, AndImageCacheReachAHostThatIsAnotherComputer) {
+TEST(DiskImage, DiskImageAndImageCacheReachARemoteHost) {
   Fetched stage;
   FilesFarAway files;
   files.on_host = {{R"(D:\iso\v1.12.4-amd64.raw.zst)", "packed"}, {R"(D:\iso\images-lab-00000000.iso)", "older"}};
@@ -102,7 +102,7 @@ TEST(DiskImage, AndImageCacheReachAHostThatIsAnotherComputer) {
                                                                {R"(D:\iso\v1.12.4-amd64.vhdx)", "unpacked"}}));
 }
 
-TEST(ImageCache, TakesThePlaceOfThatForAnEarlierStateOfTheFile) {
+TEST(ImageCache, ANewImageCacheReplacesTheOneForAnEarlierFile) {
   Fetched stage;
   const fs::path medium = stage.folder / "images-lab-0a1b2c3d.iso";
   stage.host.answers["image-place"] = {{"path", medium.string()}};

@@ -1,4 +1,4 @@
-// What the host's answers say of its health; the script itself runs in tests/host/scenarios/doctor_troubles_test.cpp.
+// How tbx reads the doctor script's answers. The script runs in tests/host/scenarios/doctor_troubles_test.cpp.
 #include "providers/hyperv/host_health.h"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@ namespace {
 
 using nlohmann::json;
 
-TEST(HostHealth, OfAListOfOneIsReadAsPowerShellMakesItOneThing) {
+TEST(HostHealth, ASingleObjectIsReadAsAListOfOne) {
   const HostHealth host = read_host_health({{"cards", {{"name", "Ethernet"}, {"id", "{AB}"}}},
                                             {"services", {{{"name", "vmms"}, {"state", "Running"}}}},
                                             {"routes", json::object()}});
@@ -21,7 +21,7 @@ TEST(HostHealth, OfAListOfOneIsReadAsPowerShellMakesItOneThing) {
   EXPECT_FALSE(host.windows) << "what is missing is not known";
 }
 
-TEST(HostHealth, TellsWhatDidNotAnswerInTime) {
+TEST(HostHealth, APartThatTimesOutIsReportedAsUnchecked) {
   const auto start = [] {
     auto host = std::make_unique<AnsweringHost>();
     host->fails = PowerShellError{{ErrorKind::timed_out, "Windows PowerShell took longer than 10 s", ""}, {}};
