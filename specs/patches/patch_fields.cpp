@@ -25,7 +25,7 @@ struct Reader {
 };
 
 Reader reader_of(const ClusterSpec& spec) {
-  const TalosReleases described = described_talos_releases();
+  const MinorReleases described = described_talos_releases();
   const auto version = parse_version(spec.talos_version);
   const int minor = version ? version->minor : described.last;
   return {std::clamp(minor, described.first, described.last), spec.talos_version_from != VersionFrom::file,
@@ -73,7 +73,7 @@ class FieldCheck {
   void check_volume(const json& name) {
     constexpr std::array<std::string_view, 3> ever{"EPHEMERAL", "IMAGECACHE", "STATE"};
     constexpr std::array<std::string_view, 4> later{"CRI", "ETCD", "KUBELET", "LOG"};
-    constexpr TalosReleases since{14, 99};
+    constexpr MinorReleases since{14, 99};
     const std::string volume = name.is_string() ? name.get<std::string>() : "";
     if (std::ranges::count(ever, volume) > 0) return;
     if (std::ranges::count(later, volume) == 0) {
@@ -170,7 +170,7 @@ class FieldCheck {
     complain(path, fmt::format("{} has to be {}{}", name_of(path), wanted, is_kind ? why : ""));
   }
 
-  void complain_of_release(const std::string& path, std::string_view name, const TalosReleases& releases) {
+  void complain_of_release(const std::string& path, std::string_view name, const MinorReleases& releases) {
     const bool is_gone = releases.last < reader_.minor;
     const std::string when = is_gone ? fmt::format("{} was removed in Talos 1.{}", name, releases.last + 1)
                                      : fmt::format("{} needs Talos 1.{}", name, releases.first);

@@ -26,7 +26,7 @@ int number_or(std::string_view digits, int otherwise) {
 }
 
 /// Parses a range of releases: "12-", "-13" or "12-13". An empty text means all releases.
-TalosReleases releases_of(std::string_view text, const TalosReleases& all) {
+MinorReleases releases_of(std::string_view text, const MinorReleases& all) {
   const std::string_view first = take_until(text, '-');
   return {number_or(first, all.first), number_or(text, all.last)};
 }
@@ -38,7 +38,7 @@ std::string_view innermost(std::string_view word) {
 }
 
 struct Table {
-  TalosReleases releases;
+  MinorReleases releases;
   std::vector<TalosType> types;  ///< sorted by name
 
   const TalosType* find(std::string_view name) const {
@@ -92,7 +92,7 @@ const Table& table() {
 
 }  // namespace
 
-TalosReleases described_talos_releases() { return table().releases; }
+MinorReleases described_talos_releases() { return table().releases; }
 
 const TalosType& main_talos_document() {
   static const TalosType* const found = table().find(main_document);

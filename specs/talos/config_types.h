@@ -9,11 +9,11 @@
 namespace tbx {
 
 /// An inclusive range of minor releases of Talos 1.
-struct TalosReleases {
+struct MinorReleases {
   int first = 0;
   int last = 0;
   bool has(int minor) const { return minor >= first && minor <= last; }
-  bool operator==(const TalosReleases&) const = default;
+  bool operator==(const MinorReleases&) const = default;
 };
 
 struct TalosType;
@@ -22,21 +22,21 @@ struct TalosType;
 struct TalosField {
   std::string_view name;
   std::string_view word;  ///< the key's type, in the words that config_types.txt explains
-  TalosReleases releases;
+  MinorReleases releases;
   const TalosType* part = nullptr;  ///< the mapping type of the value or its items; null for scalars
 };
 
 /// A document, or a mapping within one.
 struct TalosType {
   std::string_view name;  ///< for a document, this is its kind
-  TalosReleases releases;
+  MinorReleases releases;
   bool is_document = false;
   bool is_for_control_planes = false;  ///< Talos refuses the document on workers
   std::vector<TalosField> fields;      ///< sorted by name, then by release
 };
 
 /// The releases that the table describes.
-TalosReleases described_talos_releases();
+MinorReleases described_talos_releases();
 
 /// The main document of a machine config: it has no kind, and holds `machine` and `cluster`.
 const TalosType& main_talos_document();
