@@ -16,7 +16,8 @@ may_share() {
 # The test reads this process' input and writes its output. At the end it writes the exit code into descriptor 3.
 let_the_test_answer() {
   exec 3<> <(:)
-  echo "$$ ${USERNAME:-posh} ${COMPUTERNAME:-POSH-PC}" >"$folder/clients"
+  # In a subshell, because the test opens descriptor 1 of this process as soon as it reads the line.
+  (echo "$$ ${USERNAME:-posh} ${COMPUTERNAME:-POSH-PC}" >"$folder/clients")
   read -r -t 1800 -u 3 code
   exit "${code:-1}"
 }
