@@ -6,8 +6,9 @@ export JOBS
 # $(call configure,PRESET): a new build folder compiles several sources at once; one that is there stays as it is.
 configure = cmake --preset $(1) $(if $(wildcard build/$(1)/CMakeCache.txt),,-DTBX_UNITY=ON)
 
-.PHONY: demo program install prefix package windows windows-x64 windows-arm64 windows-test windows-unit-test test test-host proof asan tsan clang benchmark \
-  lab whole real published lint format clean packages test-packages powershell-engine package-packages windows-packages clang-packages real-tools
+.PHONY: demo program install prefix package test test-host test-thorough rehearsals proof asan tsan clang lab whole real published \
+  real-tools windows windows-x64 windows-arm64 windows-test windows-unit-test benchmark lint format packages test-packages \
+  powershell-engine windows-packages package-packages clang-packages clean
 
 demo: program
 	@scripts/demo.sh build/release/tbx
@@ -43,14 +44,20 @@ test: test-packages
 # All tests of the PowerShell scripts.
 test-host: test-packages powershell-engine
 	@$(call build,release,tbx_host_tests)
+	python3 tests/powershell_engine/checks.py
 	scripts/run_tests.sh build/release/tbx_host_tests 16
 
-proof: program
+# All tests again, with random seeds, many more cases, and a kill at every call.
+test-thorough:
+	TBX_THOROUGH=1 $(MAKE) test test-host
+
+rehearsals: program
 	scripts/proof.sh build/release/tbx
-	$(MAKE) whole lab real asan
+
+# One after the other, also with make -j: the targets share build folders, and real nodes need the machine to themselves.
+proof:
+	$(MAKE) -j1 rehearsals test-thorough whole lab real asan
 	scripts/boot_disk_image.sh build/release
-	TBX_EVERY_KILL=1 scripts/loopback_only.sh build/release/tbx_host_tests --gtest_filter='*KilledOnAHost.*'
-	TBX_WHOLE_MONTH=1 scripts/loopback_only.sh build/release/tbx_tests --gtest_filter='EventfulMonth.*'
 
 # Sanitizers see nothing inside PowerShell, so one host scenario is enough for tbx's side of the scripts.
 asan tsan: test-packages powershell-engine

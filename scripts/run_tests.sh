@@ -6,6 +6,8 @@ set -euo pipefail
 program=$1
 shards=${2:-8}
 shift $(($# < 2 ? $# : 2))
+seconds_for_a_shard=1800
+if [[ -v TBX_THOROUGH ]]; then seconds_for_a_shard=14400; fi
 loopback_only=$(dirname "$0")/loopback_only.sh
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
@@ -14,7 +16,7 @@ trap 'rm -rf "$logs"' EXIT
 run_shard() {
   local shard=$1
   shift
-  if GTEST_TOTAL_SHARDS=$shards GTEST_SHARD_INDEX=$shard timeout --kill-after=30 1800 \
+  if GTEST_TOTAL_SHARDS=$shards GTEST_SHARD_INDEX=$shard timeout --kill-after=30 "$seconds_for_a_shard" \
     "$loopback_only" "$program" --gtest_brief=1 "$@" >"$logs/$shard" 2>&1; then
     echo "shard $((shard + 1)) of $shards passed in $SECONDS s"
   else
@@ -25,7 +27,7 @@ run_shard() {
 }
 
 export -f run_shard
-export program shards loopback_only logs
+export program shards seconds_for_a_shard loopback_only logs
 result=0
 # shellcheck disable=SC2016  # the shell that is started expands it
 seq 0 $((shards - 1)) | xargs -P "${JOBS:-$(nproc)}" -I{} bash -c 'run_shard "$@"' shard {} "$@" || result=1

@@ -13,26 +13,19 @@ jobs:
   debian:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
-    # The tests run in network namespaces, which only a privileged container may have.
+    # Debian 12 with Go. The tests run in network namespaces, which only a privileged container may have.
     container:
-      image: debian:12
+      image: golang:1.26-bookworm
       options: --privileged
     permissions:
       contents: read
     steps:
-      - run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl git make python3
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0 # the history tells the linters which files are new
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Build the PowerShell engine of the tests
-        run: tests/powershell_engine/build.sh
-      - name: Check the engine
-        run: python3 tests/powershell_engine/checks.py
-      - name: Run the quick tests, and some of the stories on a stand-in host
-        run: make test
-        env:
-          TBX_STORY_MINUTES: 5
+      - run: .ci/run
 
   program:
     uses: ./.github/workflows/windows-program.yml

@@ -63,7 +63,7 @@ class KilledOnAHost : public HostedCluster, public testing::WithParamInterface<i
     const std::set<std::string> expected = left_over();
     const std::size_t machines = machines_there();
     // Only `make proof` has the time for a kill after every line.
-    const int step = std::getenv("TBX_EVERY_KILL") != nullptr ? 2 : 6;
+    const int step = std::getenv("TBX_THOROUGH") != nullptr ? 2 : 6;
     int lines = GetParam();
     for (; lines < 100; lines += step) {
       SCOPED_TRACE(lines);

@@ -224,7 +224,7 @@ class EventfulMonth : public WatchedMonth {
 
 /// Ordinarily it ends after the first weekend, which the laptop sleeps through; `make proof` has the whole month.
 TEST_F(EventfulMonth, WatchReportsEachPlantedDriftOnceAndNothingElse) {
-  const bool is_whole = std::getenv("TBX_WHOLE_MONTH") != nullptr;
+  const bool is_whole = std::getenv("TBX_THOROUGH") != nullptr;
   constexpr int of_the_first_days = 3;
   constexpr int friday = 8;
   constexpr std::size_t most_growth_kibibytes = 2048;
