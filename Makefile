@@ -47,7 +47,7 @@ test-host: test-packages powershell-engine
 	python3 tests/powershell_engine/checks.py
 	scripts/run_tests.sh build/release/tbx_host_tests 16
 
-# All tests again, with random seeds, many more cases, and a kill at every call.
+# All tests again, with random seeds, many more cases, and more kills.
 test-thorough:
 	TBX_THOROUGH=1 $(MAKE) test test-host
 
@@ -131,13 +131,13 @@ benchmark: test-packages
 	build/release/tbx_process_benchmarks
 
 # The folder is set up for clang, without precompiled headers: clang-tidy may not understand the options of g++.
-# LINT=--analyze adds clang's static analyzer.
+# ANALYZE=1 adds clang's static analyzer.
 lint: test-packages clang-packages
 	@scripts/install_packages.sh python-linters
 	@mkdir -p build
 	@cmake --preset clang-release -B build/lint -DTBX_TESTS=ON -DTBX_PRECOMPILE=OFF >build/configure.log || { cat build/configure.log; exit 1; }
 	@cmake --build build/lint --parallel $(JOBS) --target tbx_tidy_tests
-	scripts/lint.sh build/lint $(LINT)
+	scripts/lint.sh build/lint $(if $(ANALYZE),--analyze)
 
 format: clang-packages
 	git ls-files -z '*.h' '*.cpp' | xargs -0 clang-format-16 -i

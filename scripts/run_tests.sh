@@ -13,6 +13,7 @@ logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 
 # run_shard INDEX [GTEST_OPTION ...]
+# shellcheck disable=SC2317  # xargs calls it
 run_shard() {
   local shard=$1
   shift

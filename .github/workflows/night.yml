@@ -53,7 +53,7 @@ jobs:
           - make whole lab
           - make asan
           - make tsan
-          - make clang lint LINT=--analyze
+          - make clang lint ANALYZE=1
           - make windows-unit-test package && packaging/check_schemas.sh && scripts/check_packages.sh
     runs-on: ubuntu-24.04
     timeout-minutes: 350

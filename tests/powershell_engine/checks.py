@@ -163,10 +163,7 @@ check(
 code, out, err = script("Get-Item /nope; Write-Warning w; 'out'", POSH_CLIXML="1")
 check(
     "POSH_CLIXML",
-    out == "out\n"
-    and err.startswith("#< CLIXML")
-    and 'S="Error"' in err
-    and 'S="warning">w<' in err,
+    out == "out\n" and err.startswith("#< CLIXML") and 'S="Error"' in err and 'S="warning">w<' in err,
     (out, err),
 )
 check(

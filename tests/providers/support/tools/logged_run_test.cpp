@@ -24,7 +24,8 @@ class RunInTheLog : public CommandTest {
 };
 
 TEST_F(RunInTheLog, RetriesFailuresAndLateRefusalsGetOneLineEachWithoutSecrets) {
-  const Error error{.kind = ErrorKind::rejected, .message = "no answer from https://ghp_0123@example.org", .detail = {}};
+  const Error error{
+      .kind = ErrorKind::rejected, .message = "no answer from https://ghp_0123@example.org", .detail = {}};
   EXPECT_TRUE(
       line_for(ActionRetried{.action = 0, .error = error, .delay_seconds = 2})
           .starts_with("start-machine/m0 is tried again in 2.0 s: no answer from https://(secret)@example.org"));
