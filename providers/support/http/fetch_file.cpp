@@ -69,7 +69,7 @@ std::uintmax_t size_of(const std::filesystem::path& file) {
   return error ? 0 : size;
 }
 
-std::optional<std::string> whole_file(const WantedFile& file) {
+std::optional<std::string> whole_file(const RemoteFile& file) {
   auto bytes = read_large_file(file.draft, largest_file);
   if (!bytes || sha256_hex(*bytes) != file.checksum) return std::nullopt;
   return *std::move(bytes);
@@ -92,7 +92,7 @@ Result<std::string> fetch_text(Tools& tools, const std::string& url, std::stop_t
   return output->out;
 }
 
-Result<std::string> fetch_file(Tools& tools, const WantedFile& file, const std::stop_token& stop) {
+Result<std::string> fetch_file(Tools& tools, const RemoteFile& file, const std::stop_token& stop) {
   // --no-buffer: when curl is killed, everything that has arrived is in the file.
   const std::vector<std::string> arguments{"--continue-at", "-", "--no-buffer", "--output", text_from_path(file.draft)};
   for (int attempts = 1;; ++attempts) {
