@@ -21,13 +21,18 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 MOST_FILES_IN_A_UNIT = 64
+MINGW = "/usr/lib/gcc/x86_64-w64-mingw32/12-posix/include/c++"  # clang does not find Debian's folder by itself
 
 # The sources that only a build with g++ or for Windows compiles, with the options that they need beside those of tests.
 OF_OTHER_BUILDS: dict[str, tuple[str, ...]] = {
     "cmake/fmt_archive.cpp": (),
     "cmake/json_templates.cpp": (),
     "tests/windows/no_lab.cpp": (),
-    "tests/windows/powershell.cpp": ("--target=x86_64-w64-mingw32",),
+    "tests/windows/powershell.cpp": (
+        "--target=x86_64-w64-mingw32",
+        f"-isystem{MINGW}",
+        f"-isystem{MINGW}/x86_64-w64-mingw32",
+    ),
 }
 
 
@@ -105,7 +110,7 @@ def check(unit: Unit, path: Path, tidy_options: list[str]) -> bool:
         timeout=3600,
         check=False,
     )
-    report = re.sub(r"(?m)^\d+ warnings? generated\.\n", "", result.stdout)
+    report = re.sub(r"(?m)^\d+ warnings? (and \d+ errors? )?generated\.\n", "", result.stdout)
     report = re.sub(re.escape(str(path)) + r":(\d+)", lambda found: places[int(found[1]) - 1], report)
     print(report, end="", flush=True)
     return result.returncode == 0

@@ -9,6 +9,7 @@ LabProcess::~LabProcess() = default;
 bool Lab::is_asked_for() { return false; }
 Lab::Lab() = default;
 Lab::~Lab() = default;
+// NOLINTNEXTLINE(performance-unnecessary-value-param): lab.h sets the signature
 CommandResult Lab::run(std::vector<std::string>, int, const std::string&, Stage) { return {}; }
 
 }  // namespace tbx::test

@@ -17,7 +17,8 @@ void send_all(SOCKET to, const char* data, int size) {
 
 bool receive_all(SOCKET from, char* data, int size) {
   for (int got = 0; size > 0; size -= got, data += got) {
-    if ((got = recv(from, data, size, 0)) <= 0) return false;
+    got = recv(from, data, size, 0);
+    if (got <= 0) return false;
   }
   return true;
 }

@@ -60,7 +60,7 @@ ExitCode list(const Place& place, const NotifyArguments& arguments, Streams& str
 std::string read_address(const Streams& streams) {
   if (can_ask(streams)) {
     const HideInput hidden;
-    const std::string address =
+    std::string address =
         ask(streams, "Webhook address for the messages (not shown while you type or paste):").value_or("");
     streams.err << '\n';
     return address;

@@ -17,7 +17,7 @@ Status Messenger::bring(const Message& message) {
   }
   Courier courier(cluster_folder(spec_file_, sim_, message.cluster), {tools_, powershell_});
   std::vector<Error> refused;
-  const Status brought = courier.bring(message, refused);
+  Status brought = courier.bring(message, refused);
   delivered_ += courier.delivered();
   failed_ += courier.failed();
   for (const Error& error : refused) say_error(streams_, error);

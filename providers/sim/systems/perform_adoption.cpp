@@ -26,7 +26,7 @@ std::string file_machine_under(LiveWorld& live, const std::string& key, const st
   if (name.empty() || machine.name == name) return key;
   remove_machine(live, key);
   machine.name = name;
-  const std::string now = machine_key(name, machine.id);
+  std::string now = machine_key(name, machine.id);
   wake_at(live, std::max(live.now(), machine.guest.until), now);
   add_machine(live, std::move(machine));
   return now;

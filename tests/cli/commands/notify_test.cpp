@@ -9,7 +9,7 @@ class Notify : public CommandTest {
  protected:
   void SetUp() override { write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n"); }
   static CommandResult notify(const std::string& options, int code = 0, const std::string& input = "") {
-    const CommandResult result = expect(code, "notify cluster.yaml " + options, input);
+    CommandResult result = expect(code, "notify cluster.yaml " + options, input);
     EXPECT_EQ((result.out + result.err).find("SECRET"), std::string::npos) << result.out << result.err;
     return result;
   }
