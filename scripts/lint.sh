@@ -21,7 +21,11 @@ check() {
 
 files() { git ls-files --cached --others --exclude-standard -z "$@"; }
 
-is_formatted_go() { ! gofmt -l tests/lab | sed 's/$/ is not as gofmt writes it/' | grep .; }
+is_formatted_go() {
+  local unformatted
+  unformatted=$("$(go env GOROOT)/bin/gofmt" -l tests/lab) || return 1
+  [[ -z $unformatted ]] || { echo "run gofmt -w on: $unformatted" && return 1; }
+}
 
 check shellcheck xargs -0 shellcheck < <(files '*.sh' .ci/run)
 check clang-format xargs -0 -n 200 -P "${JOBS:-1}" clang-format-16 --dry-run -Werror < <(files '*.h' '*.cpp')
@@ -33,6 +37,7 @@ check workflows $tools/check-jsonschema --builtin-schema vendor.github-workflows
 check gitlab $tools/check-jsonschema --builtin-schema vendor.gitlab-ci --data-transform gitlab-ci examples/gitops/gitlab-plan.yml
 check renovate $tools/check-jsonschema --builtin-schema vendor.renovate examples/renovate.json
 check gofmt is_formatted_go
+check "go vet" scripts/lab_tools.sh go vet ./...
 check clang-tidy scripts/clang_tidy.py --jobs "${JOBS:-1}" "$@" "$build" <<<"$new"
 
 if ((${#failed[@]})); then
