@@ -45,7 +45,7 @@ test: test-packages
 test-host: test-packages powershell-engine
 	@$(call build,release,tbx_host_tests)
 	python3 tests/powershell_engine/checks.py
-	scripts/run_tests.sh build/release/tbx_host_tests 16
+	scripts/run_tests.sh build/release/tbx_host_tests 8
 
 # All tests again, with random seeds, many more cases, and more kills.
 test-thorough:
