@@ -31,7 +31,7 @@ struct Reading {
   json meaning;
 };
 
-// What Helm itself says of these: tests/providers/helm/values_reading_test.cpp.
+// What Helm itself says of these: tests/real/values_reading_test.cpp.
 TEST(HandedOn, ValuesMeanWhatHelmTakesThemToMean) {
   for (const Reading& each :
        std::vector<Reading>{{"yes", true},
