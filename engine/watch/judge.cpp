@@ -22,7 +22,7 @@ std::optional<ClusterSpec> applied_before(const AppliedSpec& applied, const Appl
 
 JudgedLook judge(WatchState state, const JudgeInput& input, const WatchTime& time) {
   const Observed found = without_machine_paths(input.found);
-  ClusterSpec counts = without_machine_paths(input.wanted);  // what the cluster is measured by
+  ClusterSpec counts = without_machine_paths(input.wanted);  // the spec that the cluster is compared with
   AppliedSpec newest = applied_spec(input.wanted, input.version);
   std::optional<ClusterSpec> before = applied_before(state.applied, newest, time);
   JudgedLook judged;
@@ -38,7 +38,7 @@ JudgedLook judge(WatchState state, const JudgeInput& input, const WatchTime& tim
       {.overview = overview, .plan = plan, .drift = drift, .found = found, .saw_live_objects = input.saw_live_objects});
   look.arguments = input.arguments;
   look.is_busy = input.is_busy;
-  if (look.is_absent) state.applied = {};  // a new cluster of that name begins anew
+  if (look.is_absent) state.applied = {};  // a new cluster with the same name starts afresh
   if (is_applied && !look.is_absent && !look.is_asleep) state.applied = std::move(newest);
   judged.state = watch_step(std::move(state), look, time);
   judged.may_change = !look.is_absent && !look.is_asleep && !look.is_busy && judged.state.settling_seconds == 0;

@@ -1,4 +1,4 @@
-// Turns the facts of one check into news, waiting changes, and whether the watch may apply. Pure.
+// Evaluates one check of `tbx watch`: what to report, which edits wait, and whether the watch may apply them. Pure.
 #pragma once
 
 #include <string>
@@ -11,20 +11,20 @@
 namespace tbx {
 
 struct JudgeInput {
-  ClusterSpec wanted;  ///< the file as it counts now, masked
+  ClusterSpec wanted;  ///< the current cluster file, with its secrets masked
   const Observed& found;
   std::string version;    ///< the file's commit or digest
-  std::string arguments;  ///< by which every command finds the same cluster
-  bool is_busy = false;   ///< somebody changes the cluster
+  std::string arguments;  ///< the command-line arguments that select this cluster
+  bool is_busy = false;   ///< another process is changing the cluster
   bool saw_live_objects = true;
 };
 
 struct JudgedLook {
   WatchState state = {};
-  WaitingChanges changes = {};  ///< without its title
+  WaitingChanges changes = {};  ///< the caller fills in `title` and `command`
   bool may_change = false;      ///< the cluster exists, runs, and nobody else is changing it
-  /// The plan and drift for the file, so that the page and the metrics need not plan again. It names no path of this
-  /// computer.
+  /// The plan and drift for the file, so that the page and the metrics need not plan again. They contain no local
+  /// paths.
   ComparedPlan compared = {};
 };
 

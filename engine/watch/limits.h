@@ -1,4 +1,4 @@
-// What `tbx watch` may do unasked.
+// The limits on changes that `tbx watch` makes without asking.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// Hours of the day on this computer's clock, in minutes after midnight. 22:00-06:00 goes over midnight.
+/// A daily time window in local time, in minutes after midnight. It may span midnight, as 22:00-06:00 does.
 struct Hours {
   int from = 0;
   int until = 0;
@@ -17,9 +17,9 @@ struct Hours {
   }
 };
 
-/// What may be done unasked. Set on this computer, never in the repository: else a merge could widen its own rights.
+/// The limits are set on this computer, never in the repository. Otherwise a merged commit could raise its own limits.
 struct Limits {
-  std::optional<Impact> may = {};  ///< in_place or restart; empty: nothing is applied unasked
+  std::optional<Impact> may = {};  ///< the highest impact allowed, in_place or restart; if unset, nothing is applied
   std::optional<Hours> between = {};
   bool operator==(const Limits&) const = default;
 };

@@ -1,4 +1,4 @@
-// What `tbx watch` tells people. How it looks in Slack, in Teams or as a toast is decided where it is sent.
+// The messages that `tbx watch` sends. The code that delivers a message formats it for Slack, Teams or a toast.
 #pragma once
 
 #include <cstdint>
@@ -10,21 +10,21 @@
 namespace tbx {
 
 enum class MessageKind {
-  drift_opened,   ///< something differs from what was last applied, or is not well
-  drift_worse,    ///< what was told already grew worse
-  drift_closed,   ///< all that was told is well again
-  changes_wait,   ///< a commit asks for more than may be done unasked
+  drift_opened,   ///< something differs from the last applied file, or is unhealthy
+  drift_worse,    ///< a reported trouble got worse
+  drift_closed,   ///< reported troubles are over
+  changes_wait,   ///< a commit needs a change that the watch may not apply by itself
   apply_done,     ///< a commit was applied
-  apply_failed,   ///< a commit could not be applied; the last attempt waits for a person
+  apply_failed,   ///< a commit could not be applied, and the watch has stopped trying
   file_rejected,  ///< the branch's file has a mistake, is gone, or names another cluster
   history_rewritten,
   silent,  ///< a system has not answered for an hour, or the branch for a day
-  trial,   ///< sent by hand, to see whether messages arrive
+  trial,   ///< a test message, which the user sends to see whether messages arrive
 };
 BOOST_DESCRIBE_ENUM(MessageKind, drift_opened, drift_worse, drift_closed, changes_wait, apply_done, apply_failed,
                     file_rejected, history_rewritten, silent, trial)
 
-enum class Urgency { good, notice, warning, critical };  ///< decides colour and priority
+enum class Urgency { good, notice, warning, critical };  ///< sets a message's colour and priority
 BOOST_DESCRIBE_ENUM(Urgency, good, notice, warning, critical)
 
 /// One thing that a message is about.
@@ -35,9 +35,9 @@ struct MessageThing {
 };
 BOOST_DESCRIBE_STRUCT(MessageThing, (), (name, text))
 
-/// Texts hold what users wrote, so whoever renders them escapes them.
+/// A message's texts contain user input, so the code that renders them must escape them.
 struct Message {
-  std::string id = {};  ///< the same at each attempt to send it; unique for the cluster
+  std::string id = {};  ///< unique within the cluster; stays the same when a delivery is retried
   MessageKind kind = MessageKind::trial;
   Urgency urgency = Urgency::notice;
   std::int64_t time_seconds = 0;  ///< since 1970
@@ -45,7 +45,7 @@ struct Message {
   std::string title = {};                 ///< one sentence: "ha: ha-worker-02 differs"
   std::vector<MessageThing> things = {};  ///< at most ten
   int more_things = 0;                    ///< how many things are not listed
-  std::string command = {};               ///< what to run; empty: nothing is to be done
+  std::string command = {};               ///< the command that the reader should run; empty if there is nothing to do
   bool operator==(const Message&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Message, (), (id, kind, urgency, time_seconds, cluster, title, things, more_things, command))

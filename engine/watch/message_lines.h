@@ -1,4 +1,4 @@
-// Messages on a terminal, where nobody else is told.
+// Formats a message of `tbx watch` for the terminal.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// The time and the title, then a line for each thing, then the command.
+/// Returns a line with the time and the title, a line for each thing, and a line with the command.
 std::string message_lines(const Message& message);
 
 }  // namespace tbx

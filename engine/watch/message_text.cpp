@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::string_view ellipsis_sign = "\xE2\x80\xA6";
 
-/// Takes the last character away, whatever its length in UTF-8.
+/// Removes the last character, however many UTF-8 bytes it has.
 void shorten(std::string& text) {
   const auto is_inside = [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U; };
   while (!text.empty() && is_inside(text.back())) text.pop_back();

@@ -1,4 +1,4 @@
-// Texts of a message, as long as a receiver takes them.
+// Shortens the texts of a message to the length that a receiver accepts.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,7 @@
 
 namespace tbx {
 
-/// Makes a text harmless in a format; never makes it shorter.
+/// A function that escapes a text for one output format. It must never shorten the text.
 using Escape = std::string (*)(std::string_view);
 
 inline std::string unescaped(std::string_view text) { return std::string(text); }
@@ -17,8 +17,8 @@ inline std::string unescaped(std::string_view text) { return std::string(text); 
 /// Returns the text on one line, escaped, in at most `limit` bytes. A longer text ends with an ellipsis.
 std::string fitted(std::string_view text, std::size_t limit, Escape escape);
 
-/// "ha-worker-02: 4 CPUs, should be 2", a line for each thing, and how many more there are; `limit` bytes at most.
-/// `mark` stands around the names.
+/// Returns a line for each thing, such as "ha-worker-02: 4 CPUs, should be 2", and the number of things left out, in at
+/// most `limit` bytes. `mark` is put before and after each name.
 std::string lines_of_things(const Message& message, std::size_t limit, Escape escape, std::string_view mark = "");
 
 }  // namespace tbx

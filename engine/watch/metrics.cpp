@@ -17,15 +17,15 @@ namespace {
 
 struct Label {
   std::string_view name;
-  std::string_view value;  ///< without quotes, backslashes and line breaks
+  std::string_view value;  ///< must not contain quotes, backslashes or line breaks
 };
 
-/// Lines of the text format, with the cluster's name on each sample.
+/// Writes metrics in Prometheus' text format, and labels each sample with the cluster's name.
 class Metrics {
  public:
   explicit Metrics(std::string_view cluster) : cluster_(cluster) {}
 
-  /// `type`: "gauge" or "counter". Its samples follow.
+  /// Starts a metric, to which sample() then adds samples. `type` is "gauge" or "counter".
   void begin(std::string_view name, std::string_view type, std::string_view help) {
     name_ = name;
     text_ += fmt::format("# HELP {0} {1}\n# TYPE {0} {2}\n", name, help, type);
@@ -36,7 +36,7 @@ class Metrics {
     for (const Label& label : labels) text_ += fmt::format(",{}=\"{}\"", label.name, label.value);
     text_ += fmt::format("}} {}\n", value);
   }
-  /// A metric of one sample.
+  /// Writes a gauge that has a single sample.
   template <class Number>
   void gauge(std::string_view name, std::string_view help, Number value) {
     begin(name, "gauge", help);

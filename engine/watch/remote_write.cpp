@@ -9,7 +9,7 @@
 namespace tbx {
 namespace {
 
-using Labels = std::map<std::string_view, std::string_view>;  // Prometheus wants them sorted
+using Labels = std::map<std::string_view, std::string_view>;  // Prometheus requires sorted labels
 
 void append_varint(std::string& out, std::uint64_t number) {
   constexpr std::uint64_t more = 0x80;
@@ -21,7 +21,7 @@ void append_little_endian(std::string& out, std::uint64_t number, int bytes) {
   for (int i = 0; i < bytes; ++i) out += static_cast<char>((number >> (8U * static_cast<unsigned>(i))) & 0xFFU);
 }
 
-/// A field that holds text, or another message.
+/// Appends a protobuf field that holds a text or a nested message.
 void append_field(std::string& out, char field, std::string_view content) {
   constexpr unsigned char length_delimited = 2;
   out += static_cast<char>((static_cast<unsigned>(field) << 3U) | length_delimited);
@@ -45,7 +45,7 @@ std::string series(const Labels& labels, double value, std::int64_t now_millisec
   return out;
 }
 
-/// Returns the text before `mark`, and moves `rest` behind the mark.
+/// Returns the text before `mark`, and moves `rest` past the mark.
 std::string_view take_until(std::string_view& rest, std::string_view mark) {
   const std::size_t end = rest.find(mark);
   TBX_ASSERT(end != std::string_view::npos, "a metric is not written as metrics_text() does it");
@@ -54,7 +54,7 @@ std::string_view take_until(std::string_view& rest, std::string_view mark) {
   return taken;
 }
 
-/// `tbx_things{cluster="lab",kind="node"} 3`
+/// Encodes one sample line, such as `tbx_things{cluster="lab",kind="node"} 3`, as a time series.
 std::string series_of_line(std::string_view line, std::int64_t now_milliseconds) {
   Labels labels{{"__name__", take_until(line, "{")}};
   while (!line.starts_with('}')) {

@@ -1,4 +1,4 @@
-// Metrics as Prometheus takes them from those who bring them.
+// Encodes metrics for Prometheus' remote write protocol.
 #pragma once
 
 #include <cstdint>
@@ -7,8 +7,9 @@
 
 namespace tbx {
 
-/// The body for Prometheus' `/api/v1/write`: a WriteRequest of remote write 1.0 in protobuf, within snappy's block
-/// format. `metrics`: as metrics_text() writes them; every sample gets the time `now_milliseconds`, since 1970.
+/// Returns the request body for Prometheus' `/api/v1/write`: a protobuf WriteRequest of remote write 1.0, in Snappy's
+/// block format. `metrics` is the output of metrics_text(). Every sample gets the time `now_milliseconds`, counted from
+/// 1970.
 std::string remote_write_body(std::string_view metrics, std::int64_t now_milliseconds);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// Since when things differ, as the watch knows it.
+// Adds to each difference the time at which the watch first saw it.
 #pragma once
 
 #include "engine/views/drift/drift.h"

@@ -14,7 +14,7 @@ constexpr std::size_t most_fields = 3;        // fields shown for one thing in a
 constexpr std::size_t longest_trouble = 300;  // columns
 constexpr std::size_t longest_value = 40;     // columns
 
-/// Collects what is wrong, by thing.
+/// Collects the troubles of a check, one for each thing.
 class Troubles {
  public:
   Trouble& of(const std::string& thing, Gravity gravity, System system) {
@@ -63,7 +63,8 @@ void add_drift(Troubles& troubles, const Plan& plan, const Drift& drift) {
   }
 }
 
-/// Addons and routes suffer with the nodes that they run on: while one is not ready, only nodes are judged.
+/// Adds unhealthy things as troubles. While a node is not ready, only nodes are judged, because addons and routes
+/// depend on the nodes that they run on.
 void add_health(WatchLook& look, Troubles& troubles, const Overview& overview) {
   for (const ThingOverview& thing : overview.things) {
     if (!thing.is_wanted) continue;
@@ -86,8 +87,8 @@ bool is_node_not_ready(const ThingOverview& thing) {
   return thing.kind == ThingKind::node && thing.is_wanted && thing.state == Readiness::not_ready;
 }
 
-/// Whether another known problem explains why a system is silent. tbx gets all addresses from the host. A node that is
-/// off does not answer, and a control plane takes its API down with it, which Helm needs.
+/// Whether another known trouble explains why a system does not answer. Without the host, tbx knows no addresses. A
+/// node that is off can't answer, and a control plane that is off takes down the Kubernetes API, which Helm needs.
 bool is_explained(System system, const Overview& overview, const Observed& found) {
   if (system == System::hyperv) return false;
   if (found.host.presence == Presence::unknown) return true;

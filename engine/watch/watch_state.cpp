@@ -47,7 +47,7 @@ void keep_as_past(WatchState& state, const LastingTrouble& finding, std::int64_t
 void tell(WatchState& state, Message message, std::int64_t now_seconds) {
   constexpr std::size_t most_things = 10;
   ++state.messages;
-  // The time keeps IDs apart where somebody deleted the state, and the numbers begin anew.
+  // The time keeps IDs unique even if somebody deletes the state file and the numbers start again.
   message.id = fmt::format("{}-{}-{}", state.cluster, now_seconds, state.messages);
   message.time_seconds = now_seconds;
   message.cluster = state.cluster;

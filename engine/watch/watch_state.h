@@ -1,4 +1,5 @@
-// What the watch remembers between two looks: one file, `_out/<cluster>/watch.json`.
+// The state that the watch keeps between checks, in `_out/<cluster>/watch.json`. In the names of members, a "look" is a
+// check, and "told" means reported.
 #pragma once
 
 #include <array>
@@ -15,19 +16,21 @@
 
 namespace tbx {
 
-/// A thing that is not as it should be, over several looks.
+/// A trouble that the watch tracks across checks. The code also calls it a finding.
 struct LastingTrouble {
   std::string thing = {};
   std::string text = {};  ///< the text from the last check that showed the trouble
   Gravity gravity = Gravity::differs;
-  std::vector<System> systems = {};  ///< all systems that ever showed the trouble; it can only close when they answer
+  std::vector<System> systems = {};  ///< every system that ever showed the trouble; all must answer to close it
   bool is_address = false;
-  bool is_open = false;             ///< enough looks have shown it
-  Gravity told = Gravity::differs;  ///< how bad it was when it was told
-  int looks = 0;        ///< checks in a row that showed it; below 0: checks in a row whose systems answered without it
-  int worse_looks = 0;  ///< checks in a row that showed it worse than reported
+  bool is_open = false;             ///< enough checks showed the trouble, so it was reported
+  Gravity told = Gravity::differs;  ///< the gravity that was last reported
+  /// The number of consecutive checks that showed the trouble. A negative number counts the consecutive checks in which
+  /// its systems answered and the trouble was gone.
+  int looks = 0;
+  int worse_looks = 0;             ///< consecutive checks in which `gravity` was worse than `told`
   std::int64_t since_seconds = 0;  ///< when a check first showed the trouble
-  bool is_drift = false;           ///< it differs from what was applied last; false: it is only not ready
+  bool is_drift = false;           ///< the thing differs from the last applied file; false if it is only unhealthy
   static constexpr std::array<std::string_view, 1> later_members{"is_drift"};
   bool operator==(const LastingTrouble&) const = default;
 };
@@ -40,7 +43,7 @@ struct PastTrouble {
   std::string thing = {};
   std::string text = {};
   std::int64_t since_seconds = 0;
-  std::int64_t until_seconds = 0;  ///< when it was told that all is well again
+  std::int64_t until_seconds = 0;  ///< when the end of the trouble was reported
   bool operator==(const PastTrouble&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(PastTrouble, (), (thing, text, since_seconds, until_seconds))
@@ -49,32 +52,32 @@ struct Silence {
   System system = System::hyperv;
   std::int64_t since_seconds = 0;
   bool is_told = false;
-  int answers = 0;  ///< looks in a row that it answered
+  int answers = 0;  ///< consecutive checks in which the system answered again
   bool operator==(const Silence&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Silence, (), (system, since_seconds, is_told, answers))
 
-/// What was last applied, which tells drift from changes that wait.
+/// The last applied cluster file. The watch needs it to distinguish drift from edits that are not applied yet.
 struct AppliedSpec {
-  std::string version = {};                     ///< the commit, or the digest of the file; empty: nothing is known yet
-  std::string spec = {};                        ///< canonical JSON, its secrets masked
-  std::vector<std::string> open_versions = {};  ///< the versions that the file leaves to tbx
+  std::string version = {};                     ///< the commit, or the digest of the file; empty if not known yet
+  std::string spec = {};                        ///< the spec as canonical JSON, with its secrets masked
+  std::vector<std::string> open_versions = {};  ///< the versions that the file leaves for tbx to choose
   bool operator==(const AppliedSpec&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(AppliedSpec, (), (version, spec, open_versions))
 
-/// What became of the newest version of the file. Versions that were told of are kept, so that each is told once.
+/// The progress of applying the newest version of the file. `is_told` ensures that the version is reported only once.
 struct ChangeState {
   std::string version = {};
   int attempts = 0;  ///< attempts to apply this version
   std::int64_t last_attempt_seconds = 0;
-  bool is_told = false;            ///< a message said that the version waits for a person, or failed
-  std::int64_t since_seconds = 0;  ///< when it was first seen
+  bool is_told = false;            ///< the watch reported that the version waits for a person, or failed
+  std::int64_t since_seconds = 0;  ///< when the watch first saw this version
   bool operator==(const ChangeState&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(ChangeState, (), (version, attempts, last_attempt_seconds, is_told, since_seconds))
 
-/// How often tbx brought back what differed, within a day.
+/// Counts the watch's attempts to repair drift. The count restarts after a day without an attempt.
 struct MendingState {
   int attempts = 0;
   std::int64_t last_attempt_seconds = 0;
@@ -86,11 +89,12 @@ struct BranchState {
   std::string commit = {};           ///< the newest commit that was fetched
   std::string good = {};             ///< the newest commit whose file could be read
   std::string rejected = {};         ///< the newest commit whose file was reported as unusable
-  std::int64_t fetched_seconds = 0;  ///< when the remote last answered; 0: never
-  std::int64_t silent_seconds = 0;   ///< when the remote fell silent, while the computer was awake; 0: it answers
+  std::int64_t fetched_seconds = 0;  ///< when the remote last answered; 0 if it never did
+  /// When the remote stopped answering; 0 while it answers. The time starts again after the computer has slept.
+  std::int64_t silent_seconds = 0;
   bool is_silence_told = false;
   std::int64_t pushed_seconds = 0;  ///< when the snapshot was last pushed
-  std::string pushed_digest = {};   ///< the digest of what was last pushed
+  std::string pushed_digest = {};   ///< the digest of the last pushed state
   bool operator==(const BranchState&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(BranchState, (),
@@ -100,12 +104,12 @@ BOOST_DESCRIBE_STRUCT(BranchState, (),
 struct WatchState {
   int format_version = 1;
   std::string cluster = {};
-  std::int64_t looked_seconds = 0;    ///< when the last look was; 0: never
-  std::int64_t compared_seconds = 0;  ///< when a look last compared releases with their live objects
-  std::int64_t settling_seconds = 0;  ///< since when the nodes may still be starting; 0: they are judged
-  std::int64_t messages = 0;          ///< how many messages there ever were, to number their IDs
+  std::int64_t looked_seconds = 0;    ///< when the last check ran; 0 if none has
+  std::int64_t compared_seconds = 0;  ///< when a check last compared releases with their live objects
+  std::int64_t settling_seconds = 0;  ///< when the watch began to wait for the nodes to start; 0 if it is not waiting
+  std::int64_t messages = 0;          ///< the number of messages so far, used in their IDs
   std::vector<LastingTrouble> findings = {};
-  std::vector<PastTrouble> past = {};  ///< newest first, of the last 30 days
+  std::vector<PastTrouble> past = {};  ///< the troubles of the last 30 days, newest first
   std::vector<Silence> silences = {};
   std::vector<Message> undelivered = {};  ///< oldest first. A message leaves the state only after it was delivered
   AppliedSpec applied = {};
@@ -120,7 +124,7 @@ BOOST_DESCRIBE_STRUCT(WatchState, (),
 
 std::string watch_state_to_json(const WatchState& state);
 
-/// Reads the state. malformed_answer, with `file` and the place in it, if the text is not in this format.
+/// Parses the state. If the text has another format, fails with malformed_answer and names `file` and the place in it.
 Result<WatchState> watch_state_from_json(std::string_view text, std::string_view file);
 
 /// Adds the trouble to the history, and forgets the oldest entries: see keep_recent().

@@ -15,7 +15,7 @@ constexpr int looks_to_close = 2;
 constexpr std::int64_t longest_settling_seconds = 600;
 constexpr std::int64_t silence_to_tell_seconds = 3600;
 
-/// What one look has to tell, until it becomes one message.
+/// Everything that one check has to report. tell_news() turns it into one message.
 struct News {
   std::vector<const Trouble*> opened;
   std::vector<const Trouble*> worse;
@@ -24,7 +24,7 @@ struct News {
   std::vector<MessageThing> answering;
 };
 
-/// Whether the nodes may still be starting, so that nothing is judged.
+/// Whether the nodes may still be starting, in which case the watch judges nothing.
 bool is_settling(WatchState& state, const WatchLook& look, const WatchTime& time) {
   const std::int64_t pause = time.now_seconds - state.looked_seconds;
   const bool was_away = state.looked_seconds == 0 || pause < 0 || pause > 2 * time.interval_seconds;
@@ -63,7 +63,7 @@ void see(LastingTrouble& finding, const Trouble& trouble, News& news) {
   }
 }
 
-/// Whether this check could have seen the finding: the host and the systems that showed it must answer.
+/// Whether this check could have seen the trouble: the host and the systems that showed it must answer.
 bool can_be_seen(const LastingTrouble& finding, const WatchLook& look) {
   return std::ranges::find(look.unseen, finding.thing) == look.unseen.end() &&
          std::ranges::none_of(look.silent, [&](const SilentSystem& silent) {
@@ -72,7 +72,7 @@ bool can_be_seen(const LastingTrouble& finding, const WatchLook& look) {
          });
 }
 
-/// Counts a check that did not show the finding. True if the finding is over.
+/// Counts a check that did not show the trouble. Returns true if the trouble is over.
 bool miss(LastingTrouble& finding, News& news) {
   finding.looks = std::min(finding.looks, 0) - 1;
   finding.worse_looks = 0;
@@ -161,7 +161,7 @@ MessageKind kind_of(const News& news) {
   return news.closed.empty() ? MessageKind::silent : MessageKind::drift_closed;
 }
 
-/// Sends all news of one check as one message.
+/// Queues all news of one check as one message.
 void tell_news(WatchState& state, const News& news, const WatchLook& look, const WatchTime& time) {
   Message message;
   message.kind = kind_of(news);

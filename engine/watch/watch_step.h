@@ -1,4 +1,4 @@
-// The pure step of `tbx watch`: what a look changes in what is known, and what people have to be told of it.
+// The pure core of `tbx watch`: updates the state after a check, and decides what to report.
 #pragma once
 
 #include <cstdint>
@@ -9,19 +9,20 @@
 namespace tbx {
 
 struct WatchTime {
-  std::int64_t now_seconds = 0;         ///< since 1970: goes on while the computer sleeps
-  std::int64_t interval_seconds = 300;  ///< from one look to the next
+  std::int64_t now_seconds = 0;         ///< since 1970; keeps counting while the computer sleeps
+  std::int64_t interval_seconds = 300;  ///< the time between two checks
 };
 
-/// No I/O, no clock. What has to be told is in `undelivered` of the state that comes back: at most one message more.
+/// Returns the state after the check `look`, with at most one new message in `undelivered`. Uses no I/O and no clock.
 ///
-/// Two looks in a row open a finding, two that see its systems and not it close it. It is told when it opens, when it
-/// grows worse, and when it is over. Nothing is judged while somebody works on the cluster, while it is asleep, and
-/// after a pause of more than two intervals until its nodes are ready, but for 10 minutes at most.
+/// A trouble opens after two consecutive checks show it. It closes after two consecutive checks in which its systems
+/// answer and it is gone. The watch reports a trouble when it opens, gets worse or closes. The watch judges nothing
+/// while the cluster is being changed or is stopped. After that, or after a pause of more than two intervals, it waits
+/// up to 10 minutes for the nodes to become ready.
 WatchState watch_step(WatchState state, const WatchLook& look, const WatchTime& time);
 
-/// Whether the next look has to compare releases with their live objects, which takes long: once an hour, after a
-/// pause, and while a finding may rest on it.
+/// Whether the next check must compare releases with their live objects, which is slow. This is needed once an hour,
+/// after a pause, and while a tracked trouble involves Helm.
 bool needs_whole_look(const WatchState& state, const WatchTime& time);
 
 }  // namespace tbx

@@ -101,7 +101,7 @@ Result<Written> install_task_for(const WatchArguments& arguments, const std::str
   return done ? Result<Written>(std::move(written)) : tl::unexpected(done.error());
 }
 
-/// The variables of this terminal are not those that the watch gets.
+/// Warns that the installed watch won't get this terminal's environment variables.
 void say_variables(const WatchArguments& arguments, const Streams& streams) {
   std::vector<std::string> names = arguments.variables;
   if (std::getenv("TBX_OUT") != nullptr) names.emplace_back("TBX_OUT");

@@ -10,7 +10,7 @@
 
 namespace tbx {
 
-/// The words after `tbx` that start the same watch from any folder.
+/// Returns the arguments for `tbx` that start the same watch from any working folder.
 std::vector<std::string> watch_words(const WatchArguments& arguments);
 
 /// Installs the watch, in place of an earlier one for this cluster. Prints the task or unit that it wrote.

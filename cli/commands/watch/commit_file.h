@@ -1,4 +1,4 @@
-// The cluster file of a commit, read so that whoever may merge learns nothing from this computer.
+// Loads the cluster file of a commit, without letting the commit read this computer's other files or variables.
 #pragma once
 
 #include <filesystem>
@@ -12,8 +12,9 @@
 
 namespace tbx {
 
-/// `files`: the folder that holds all files of the commit; `name`: the cluster file in it. What it names has to lie in
-/// that folder, and of this computer's variables it gets only those of the list. The spec is empty where it has errors.
+/// Loads the cluster file `name` from the folder `files`, which holds all files of the commit. The file may refer only
+/// to files in that folder, and only to the environment variables in `variables`. If it has errors, the result has no
+/// spec.
 LoadedSpec load_commit_file(const std::filesystem::path& files, const std::string& name,
                             const std::vector<std::string>& variables, NeededSecrets needed,
                             const SecretKeeper& keeper);
@@ -21,7 +22,7 @@ LoadedSpec load_commit_file(const std::filesystem::path& files, const std::strin
 /// Returns metadata.name, even if the file has mistakes elsewhere.
 std::optional<std::string> cluster_name_in(const std::string& text);
 
-/// Reads metadata.name from the file `spec`. Empty if it has none; the user was then told why.
+/// Reads metadata.name from the file `spec`. If that fails, prints the reason and returns nothing.
 std::optional<std::string> read_cluster_name(const std::string& spec, const Streams& streams);
 
 }  // namespace tbx

@@ -28,7 +28,7 @@ Message message_of(MessageKind kind, Urgency urgency, std::string title) {
   return message;
 }
 
-/// "cluster.yaml:5:28", as the repository calls it.
+/// Returns the problem's position, such as "cluster.yaml:5:28", with the path relative to the repository.
 std::string place_of(const Problem& problem, const fs::path& files) {
   std::string file = problem.file;
   const std::string above = text_from_path(files) + "/";

@@ -1,4 +1,4 @@
-// The branch that `tbx watch --branch` follows: its newest commit with a file that can be used.
+// Follows the branch of `tbx watch --branch`, and finds its newest commit with a usable cluster file.
 #pragma once
 
 #include <filesystem>
@@ -14,19 +14,19 @@
 
 namespace tbx {
 
-/// The cluster file as it counts now.
+/// The version of the cluster file that the watch currently works with.
 struct WantedFile {
   /// Holds the secrets of all files that were read.
   std::unique_ptr<SecretKeeper> secrets = std::make_unique<SecretKeeper>();
   LoadedSpec loaded = {};      ///< its `spec` is never empty
   std::string version = {};    ///< the commit, or the digest of the file
   std::string title = {};      ///< "commit 1a2b3c4d (cert-manager 1.22.0)"
-  bool may_be_applied = true;  ///< false: the file can't be used now, and this is what was last applied
+  bool may_be_applied = true;  ///< false if the file is unusable and `loaded` holds the last applied file instead
 };
 
 class FollowedBranch {
  public:
-  /// `folder`: where the files of the branch's commits are kept.
+  /// The files of the branch's commits are kept in `folder`.
   FollowedBranch(GitBranch git, std::filesystem::path folder) : git_(std::move(git)), folder_(std::move(folder)) {}
 
   /// Fetches the branch. Adds a message to the state if the file has mistakes, names another cluster or is gone, if the

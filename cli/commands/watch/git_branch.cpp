@@ -22,7 +22,7 @@ ToolEnvironment asks_nobody() {
 
 std::string first_line(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-/// The ref that holds tbx's copy of the branch, apart from the refs that the user fetches.
+/// The ref that holds tbx's copy of the branch, separate from the refs that the user fetches.
 std::string kept_as(const std::string& branch) { return "refs/tbx/" + branch; }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The Git repository that the cluster file lies in, seen from its checkout. Neither the working files nor the index of
-// whoever works there are touched.
+// Works with the Git repository that holds the cluster file, through the user's checkout. It never touches the user's
+// working files or index.
 #pragma once
 
 #include <filesystem>
@@ -14,10 +14,10 @@ namespace tbx {
 
 class GitBranch {
  public:
-  /// Opens the checkout that holds `spec_file`. rejected: there is no checkout, or it has no remote.
+  /// Opens the checkout that holds `spec_file`. Fails with `rejected` if there is no checkout, or it has no remote.
   static Result<GitBranch> open(Tools& tools, const std::filesystem::path& spec_file, std::string branch);
 
-  /// Where the cluster file lies in the repository, with slashes.
+  /// The cluster file's path within the repository, with forward slashes.
   const std::string& file() const { return file_; }
   const std::string& branch() const { return branch_; }
   /// The name of the remote.
@@ -27,12 +27,13 @@ class GitBranch {
   Result<std::string> fetch() const;
   /// The first line of a commit's message.
   std::string subject_of(const std::string& commit) const;
-  /// Whether `later` was built on `earlier`. True where `earlier` is no longer known.
+  /// Whether `earlier` is an ancestor of `later`. Also true if Git no longer has `earlier`.
   bool is_after(const std::string& later, const std::string& earlier) const;
-  /// The cluster file in a commit, which may be HEAD. rejected: the commit does not have the file.
+  /// Returns the cluster file's text in `commit`, which may be HEAD. Fails with `rejected` if the commit lacks the
+  /// file.
   Result<std::string> text_of(const std::string& commit) const;
-  /// Writes all files of the commit into `folder`, in place of what is there. Links become texts, so that they lead
-  /// nowhere, and line ends stay as they are committed.
+  /// Replaces the contents of `folder` with the commit's files. Symbolic links become plain files, so they can't lead
+  /// outside the folder. Line endings stay as committed.
   Status write_files(const std::string& commit, const std::filesystem::path& folder) const;
   /// Makes these files the only content of a branch of the remote, as one commit without a parent.
   Status publish(const std::string& to_branch, const std::vector<std::pair<std::string, std::string>>& files,

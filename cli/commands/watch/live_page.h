@@ -1,4 +1,4 @@
-// The page that `tbx watch` serves: the current run, whoever started it, or else the cluster as of the last check.
+// The page that `tbx watch` serves. It shows the current run, whoever started it, or else the result of the last check.
 #pragma once
 
 #include <chrono>
@@ -15,11 +15,11 @@ class LivePage {
   /// `arguments` must outlive the page.
   explicit LivePage(const WatchArguments& arguments) : arguments_(arguments) {}
 
-  /// The cluster's page, from a look that has just ended.
+  /// Stores the cluster's page from the check that has just ended.
   void show(std::string page);
 
-  /// Returns the HTML. Only one thread may call it, which may differ from the caller of show(). A finished run stays on
-  /// the page until the next check.
+  /// Returns the HTML. Only one thread may call page(), but another thread may call show(). A finished run stays on the
+  /// page until the next check.
   std::string page();
 
  private:
@@ -27,8 +27,8 @@ class LivePage {
 
   const WatchArguments& arguments_;
   std::filesystem::path folder_;  ///< the cluster's folder; empty while the cluster's name is not known
-  std::mutex mutex_;              ///< guards what follows
-  std::string shown_;             ///< empty before the first look has ended
+  std::mutex mutex_;              ///< guards the members below
+  std::string shown_;             ///< the last check's page; empty until the first check has ended
   Clock::time_point shown_at_;
 };
 

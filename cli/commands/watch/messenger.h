@@ -1,4 +1,4 @@
-// Tells people what `tbx watch` has to say: on its own output, and everybody whom `tbx notify` added.
+// Delivers the messages of `tbx watch` to stdout and to every receiver that `tbx notify` added.
 #pragma once
 
 #include "cli/arguments/sim_arguments.h"
@@ -15,7 +15,7 @@ class Messenger {
   Messenger(const std::string& spec_file, const SimArguments& sim, const Streams& streams)
       : spec_file_(spec_file), sim_(sim), streams_(streams) {}
 
-  /// After an error, the caller must deliver the message again, with the same ID.
+  /// Delivers the message. After an error, the caller must try again with the same message ID.
   Status bring(const Message& message);
 
   std::int64_t delivered() const { return delivered_; }

@@ -1,5 +1,5 @@
-// Brings the metrics of `tbx watch` to the Prometheus in the cluster, which can't fetch them: pods don't reach this
-// computer's own addresses.
+// Pushes the metrics of `tbx watch` to the cluster's Prometheus. Prometheus can't scrape them, because pods can't reach
+// this computer's local addresses.
 #pragma once
 
 #include <condition_variable>
@@ -17,10 +17,10 @@
 
 namespace tbx {
 
-/// Where the cluster's Prometheus takes metrics. The error says what its file lacks for that.
+/// Returns the remote write endpoint of the cluster's Prometheus. An error says what the cluster file must add.
 Result<ServicePath> receiver_of_metrics(const ClusterSpec& spec);
 
-/// Sends the metrics each minute, also between two checks: Prometheus forgets a value after five minutes.
+/// Sends the metrics every minute, even between checks, because Prometheus treats a value as stale after five minutes.
 class MetricsSender {
  public:
   MetricsSender();
@@ -41,7 +41,7 @@ class MetricsSender {
   void work(const std::stop_token& stop);
   void note(const Status& sent);
 
-  std::mutex mutex_;  ///< guards what follows
+  std::mutex mutex_;  ///< guards the members below
   std::condition_variable_any wake_;
   std::optional<Letter> letter_;
   bool is_new_ = false;

@@ -1,5 +1,5 @@
-// What `tbx watch --push` shows a team: the branch tbx/<cluster> with a snapshot for plans, and a page that says how
-// the cluster is.
+// Publishes the branch tbx/<cluster> for `tbx watch --push`. The branch holds a snapshot that a team can plan against,
+// and a page with the cluster's status.
 #pragma once
 
 #include "cli/arguments/watch_arguments.h"
@@ -12,7 +12,7 @@
 namespace tbx {
 
 struct SeenCluster {
-  ClusterSpec wanted;  ///< masked
+  ClusterSpec wanted;  ///< with its secrets masked
   const Observed& found;
   const Plan& plan;  ///< made from `wanted` and `found`
   const WatchArguments& arguments;
@@ -21,7 +21,7 @@ struct SeenCluster {
 /// Pushes the snapshot and the page when something has changed, and at least once a day.
 Status publish_state(const GitBranch& git, const SeenCluster& seen, WatchState& state, const LocalTime& time);
 
-/// The page, as Markdown. `limits`: what follows a merge.
+/// Returns the status page as Markdown. The page uses `limits` to explain what the watch applies after a merge.
 std::string state_page(const Overview& overview, const WatchState& state, const Limits& limits, const LocalTime& time);
 
 }  // namespace tbx

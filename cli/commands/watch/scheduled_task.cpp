@@ -28,9 +28,10 @@ Error task_error(const PowerShellError& failed) {
 
 std::string task_name(const std::string& cluster) { return "tbx watch " + cluster; }
 
-/// A program for the terminal would open a window that ends it when somebody closes it. conhost gives it a terminal
-/// without a window, but does not pass on how the program ended. So Windows does not start tbx anew after a failure,
-/// but every 5 minutes where it does not run. Without these settings a task ends on battery and after three days.
+/// A console program would open a window, and closing that window would end it. conhost runs tbx without a window, but
+/// hides its exit code, so Windows can't restart tbx on failure. Instead, the task starts every 5 minutes unless it is
+/// already running. The battery and time limit settings keep Windows from ending the task on battery or after three
+/// days.
 std::string scheduled_task(const std::string& cluster, const std::vector<std::string>& command) {
   std::string line = "--headless";
   for (const std::string& word : command) line += " " + windows_word(word);

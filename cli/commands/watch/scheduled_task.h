@@ -12,8 +12,8 @@ namespace tbx {
 /// "tbx watch homelab"
 std::string task_name(const std::string& cluster);
 
-/// The task as XML, in the Task Scheduler's export format but without the user, whom the script adds. `command`: the
-/// program with its full path, then its arguments.
+/// Returns the task in the Task Scheduler's XML export format, with a placeholder for the user, which the install
+/// script fills in. `command` is the program's full path, followed by its arguments.
 std::string scheduled_task(const std::string& cluster, const std::vector<std::string>& command);
 
 /// Registers the task, and starts it. Pre: no task of this name runs.

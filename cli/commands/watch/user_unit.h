@@ -10,10 +10,10 @@
 
 namespace tbx {
 
-/// `command`: the program with its full path, then its arguments.
+/// Returns the text of the unit. `command` is the program's full path, followed by its arguments.
 std::string user_unit(const std::string& cluster, const std::vector<std::string>& command);
 
-/// Where the unit of a cluster is written; empty: the user has no home.
+/// Returns the path of the cluster's unit file. Empty if the user has no home folder.
 std::filesystem::path unit_file(const std::string& cluster);
 
 /// Writes the unit, and has systemd start it, now and whenever the user logs in. Ends the earlier watch, if one runs.

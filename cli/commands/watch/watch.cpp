@@ -1,4 +1,4 @@
-// tbx watch: looks again and again, and says what is wrong.
+// tbx watch: checks the cluster at intervals, and reports what is wrong.
 #include <fmt/format.h>
 
 #include <chrono>
@@ -94,7 +94,7 @@ ExitCode run_command(const WatchArguments& arguments, Streams& streams) {
       say_error(streams, waited.error());
       return ExitCode::failed;
     }
-    ended = watcher.step();  // what failed once may work next time: the network, a file that is being edited
+    ended = watcher.step();  // a failure may be temporary: the network is down, or the file is being edited
   }
   return ended;
 }

@@ -12,7 +12,7 @@ namespace fs = std::filesystem;
 
 Result<WatchLock> WatchLock::take(const fs::path& file, const std::string& cluster) {
   std::error_code ignored;
-  fs::create_directories(file.parent_path(), ignored);  // what went wrong shows when the file is opened
+  fs::create_directories(file.parent_path(), ignored);  // if this fails, opening the file reports the error
   Result<sim::SharedFile> lock = sim::SharedFile::open(file, sim::SharedFile::Mode::append);
   if (!lock) return failure(lock.error().kind, fmt::format("{} {}", text_from_path(file), lock.error().message));
   if (!lock->try_lock()) {

@@ -14,7 +14,7 @@ namespace tbx {
 /// stale.
 class WatchLock {
  public:
-  /// busy: another process watches the cluster, which the message names.
+  /// Takes the lock. Fails with `busy` if another process watches the cluster; the error names that process.
   static Result<WatchLock> take(const std::filesystem::path& file, const std::string& cluster);
 
   const std::string& cluster() const { return cluster_; }
@@ -26,9 +26,9 @@ class WatchLock {
   std::string cluster_;
 };
 
-/// The lock file. All of this user's folders share one for each cluster name, because the cluster runs on this
-/// computer. A simulated cluster has its lock beside the world file. `folder`: the cluster's folder, used if the user
-/// has no folder for tbx's data.
+/// Returns the path of the lock file. A user has one lock for each cluster name, whichever folder tbx runs in, because
+/// the name identifies the cluster on this computer. A simulated cluster has its lock beside the world file. If the
+/// user has no folder for tbx's data, the lock is beside `folder`, the cluster's folder.
 std::filesystem::path watch_lock_file(const SimArguments& sim, const std::string& cluster,
                                       const std::filesystem::path& folder);
 

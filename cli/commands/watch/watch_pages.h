@@ -1,4 +1,4 @@
-// What `tbx watch` shows of a cluster: its page, and metrics for Prometheus.
+// Builds the page and the Prometheus metrics that `tbx watch` serves for a cluster.
 #pragma once
 
 #include <filesystem>
@@ -14,7 +14,7 @@ std::string watched_page(const WatchedCluster& cluster, const std::filesystem::p
 /// The cluster's metrics for Prometheus: see metrics_text().
 std::string watched_metrics(const WatchedCluster& cluster);
 
-/// The counts of `cluster.figures`, with what the state and the overview tell.
+/// Returns `cluster.figures`, completed with the times and drift counts from the watch's state and the overview.
 WatchFigures all_figures(const WatchedCluster& cluster, const Overview& overview);
 
 }  // namespace tbx

@@ -172,7 +172,7 @@ std::optional<Watcher::Judged> Watcher::look(WantedFile file, const LocalTime& t
   const auto began = std::chrono::steady_clock::now();
   judged.found = tbx::look(judged.session.outside->providers(), judged.session.spec, scope);
   figures_.look_duration_seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
-  const bool is_busy = was_held || is_held(judged.session);  // half of somebody's apply is no drift
+  const bool is_busy = was_held || is_held(judged.session);  // an apply in progress is not drift
   if (scope.live_objects) state_.compared_seconds = time.now_seconds;
   if (state_.applied.spec.empty()) {  // nobody has watched the cluster before
     if (const auto applied = tbx::last_applied(judged.session, streams_)) state_.applied = applied_spec(*applied, "");
@@ -239,7 +239,7 @@ ExitCode Watcher::step() {
   const std::optional<std::string> cluster = cluster_name();
   if (!cluster || !take_lock(*cluster) || !load_state(*cluster)) return ExitCode::failed;
   deliver_all();
-  constexpr int looks_with_an_apply = 2;  // one more after it shows how it ended
+  constexpr int looks_with_an_apply = 2;  // a second check after an apply shows its result
   for (int turn = 1; turn <= looks_with_an_apply; ++turn) {
     const Result<LocalTime> time = watch_time(arguments_.sim);
     if (!time) {

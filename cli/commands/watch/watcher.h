@@ -1,4 +1,4 @@
-// One step of `tbx watch`: look, judge, tell, and apply what may be applied unasked.
+// One step of `tbx watch`: checks the cluster, reports troubles, and applies the changes that its limits allow.
 #pragma once
 
 #include <filesystem>
@@ -19,17 +19,17 @@
 
 namespace tbx {
 
-/// Sends a message to people. After an error it is sent again with the next step, with the same ID.
+/// Delivers a message. After an error, the watcher tries again later with the same message ID.
 using Deliver = std::function<Status(const Message&)>;
 
 /// The result of one step, for the page and the metrics.
 struct WatchedCluster {
-  ClusterSpec wanted;  ///< masked
+  ClusterSpec wanted;  ///< with its secrets masked
   const Observed& found;
-  const ComparedPlan& compared;  ///< made from `wanted` and `found`, without paths of this computer
+  const ComparedPlan& compared;  ///< made from `wanted` and `found`; contains no local paths
   const WatchState& state;
-  WatchFigures figures;   ///< durations and counts; the rest is in `state`
-  std::string arguments;  ///< by which every command finds the same cluster
+  WatchFigures figures;   ///< only the durations and counters are set; all_figures() adds the rest
+  std::string arguments;  ///< the command-line arguments that select this cluster
 };
 using Show = std::function<void(const WatchedCluster&)>;
 
@@ -41,18 +41,18 @@ class Watcher {
   Watcher(const WatchArguments& arguments, const Streams& streams, Deliver deliver, Show show = {})
       : arguments_(arguments), streams_(streams), deliver_(std::move(deliver)), show_(std::move(show)) {}
 
-  /// Returns done; failed, after printing why, if the cluster could not even be checked; or interrupted, during an
-  /// apply.
+  /// Runs one step. Returns `failed`, after printing why, if the cluster could not be checked at all, `interrupted` if
+  /// an apply was interrupted, and otherwise `done`.
   ExitCode step();
 
  private:
-  /// What one look found, and what follows from it.
+  /// The facts that one check found, and the conclusions drawn from them.
   struct Judged {
     Session session;
     Observed found;
     bool may_change = false;  ///< nobody else works on the cluster, and its nodes are not just starting
     WaitingChanges changes = {};
-    ComparedPlan compared = {};  ///< the one plan of this look
+    ComparedPlan compared = {};  ///< the plan and its drift, computed once for each check
   };
 
   std::optional<std::string> cluster_name();
@@ -80,7 +80,7 @@ class Watcher {
   std::optional<WatchLock> lock_;
   std::filesystem::path folder_;  ///< the cluster's folder
   WatchState state_;
-  std::string saved_;  ///< the state as it is in the file
+  std::string saved_;  ///< the text of watch.json as last read or written
 };
 
 }  // namespace tbx
