@@ -37,8 +37,8 @@ std::string nodes_text(std::size_t count, const NodeSpec& first) {
                                 : fmt::format("{} of {}", counted(count, "node"), printable(first.pool));
 }
 
-/// "1 control plane: 4Gi memory, 20Gi disk; 2 workers: 8Gi memory, 40Gi disk each". As the file says, since the cluster
-/// matches it.
+/// Returns a text such as "1 control plane: 4Gi memory, 20Gi disk; 2 workers: 8Gi memory, 40Gi disk each". The sizes
+/// come from the file, since the cluster matches it.
 std::string costs_of(const ClusterSpec& wanted) {
   std::vector<std::string> costs;
   for (auto first = wanted.nodes.begin(); first != wanted.nodes.end();) {

@@ -1,4 +1,4 @@
-// The short answer of `tbx status`, for a cluster that needs nothing.
+// The short output of `tbx status`, for a cluster that needs no attention.
 #pragma once
 
 #include <string>
@@ -7,8 +7,9 @@
 
 namespace tbx {
 
-/// Three lines for a healthy cluster: its state, what each node costs, and its kubeconfig with the next command. For a
-/// stopped cluster, the command that starts it. Empty if status_text() has more to say. `kubeconfig`: the path to show.
+/// Returns three lines for a healthy cluster: its state, each node's memory and disk, and its kubeconfig with a command
+/// to try next. For a stopped cluster, returns the command that starts it. Otherwise returns nothing, and the caller
+/// should use status_text(). `kubeconfig` is the path to show.
 std::string brief_status(const ClusterSpec& wanted, const Observed& found, const Plan& plan,
                          const StatusOptions& options, const std::string& kubeconfig);
 

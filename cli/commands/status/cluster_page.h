@@ -1,4 +1,4 @@
-// The page about a cluster, of tbx plan, drift, status and apply.
+// Builds the cluster's HTML page for tbx plan, drift, status and apply.
 #pragma once
 
 #include <filesystem>
@@ -12,21 +12,22 @@
 namespace tbx {
 
 struct PageRequest {
-  const ClusterSpec& wanted;  ///< masked
+  const ClusterSpec& wanted;  ///< with its secrets masked
   const Observed& found;
-  std::string arguments;                    ///< by which every command finds the same cluster
-  bool is_of_now = true;                    ///< false: the facts come from a snapshot
-  std::optional<ClusterSpec> applied = {};  ///< the file as it was applied last, masked; empty if that is not known
-  std::optional<WatchState> watched = {};   ///< the watch's state, which dates the differences; empty if no watch runs
-  bool renews_itself = false;               ///< `tbx watch` serves it
-  std::filesystem::path folder = {};        ///< the cluster's folder, which holds the history; empty: show none
+  std::string arguments;                    ///< the command-line arguments that select this cluster
+  bool is_of_now = true;                    ///< false if the facts come from a snapshot
+  std::optional<ClusterSpec> applied = {};  ///< the last applied file, with secrets masked; empty if not known
+  /// The watch's state, which says when each difference began; empty if no watch runs.
+  std::optional<WatchState> watched = {};
+  bool renews_itself = false;         ///< `tbx watch` serves the page, which then refreshes itself
+  std::filesystem::path folder = {};  ///< the cluster's folder; if empty, the page shows no history
   HostTimes times = {};
-  /// A comparison that the caller has made already, from facts without paths of this computer. Null: the page makes its
-  /// own.
+  /// The plan and drift, if the caller already has them. They must contain no local paths. If null, cluster_page()
+  /// computes them.
   const ComparedPlan* compared = nullptr;
 };
 
-/// The page may be passed on, so paths of the host are taken out.
+/// Returns the page as HTML. It contains no paths of the host, because the user may share it.
 std::string cluster_page(const PageRequest& request);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// What a cluster's page tells of the last days.
+// Reads the recent runs and troubles that a cluster's page shows.
 #pragma once
 
 #include <filesystem>
@@ -14,7 +14,7 @@ struct PageHistory {
   std::vector<PastTrouble> troubles = {};  ///< newest first
 };
 
-/// `folder`: the cluster's folder. If it is empty, so is the history.
+/// Reads the history from the cluster's `folder`. Returns no history if `folder` is an empty path.
 PageHistory page_history(const std::filesystem::path& folder);
 
 }  // namespace tbx

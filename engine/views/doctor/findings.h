@@ -19,7 +19,7 @@ struct Finding {
   std::string id;  ///< identifies the finding for programs; stays the same from release to release
   FindingLevel level = FindingLevel::needed;
   std::string what;               ///< the problem, as a sentence
-  std::string why;                ///< what the problem causes, and how to fix it
+  std::string why;                ///< the effect of the problem, and how to fix it
   std::string command;            ///< a PowerShell command, ready to run
   bool as_administrator = false;  ///< whether the command needs an administrator's PowerShell
   std::string lines = {};         ///< lines to add below `spec` in the file that the command opens; may be empty

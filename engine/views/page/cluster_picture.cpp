@@ -14,7 +14,7 @@
 namespace tbx {
 namespace {
 
-/// How a thing is drawn, and the word for those who don't see it.
+/// The sign that a thing is drawn with, and the word that a screen reader says for it.
 struct Look {
   Sign sign;
   std::string_view word;
@@ -26,7 +26,8 @@ struct Layer {
   std::vector<const ThingOverview*> things;
 };
 
-constexpr std::size_t most_boxes = 24;  ///< per layer; a larger layer has boxes only for things that need attention
+/// A layer with more things than this shows boxes only for those that need attention.
+constexpr std::size_t most_boxes = 24;
 constexpr std::size_t most_ill = 12;
 
 class Picture {
@@ -57,7 +58,7 @@ class Picture {
       nodes.back().things.push_back(&thing);
     }
     std::vector<Layer> all{std::move(routes), std::move(addons)};
-    all.insert(all.end(), nodes.rbegin(), nodes.rend());  // control planes carry the rest
+    all.insert(all.end(), nodes.rbegin(), nodes.rend());  // the control planes are the lowest layer
     std::erase_if(all, [](const Layer& layer) { return layer.things.empty(); });
     return all;
   }
@@ -166,7 +167,7 @@ class Picture {
 
   const Overview& overview_;
   DifferencesByTarget differences_;
-  DifferencesByTarget edits_;  ///< what the file has changed since the last apply
+  DifferencesByTarget edits_;  ///< the edits of the file since the last apply
 };
 
 }  // namespace

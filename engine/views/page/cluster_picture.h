@@ -1,4 +1,5 @@
-// The cluster as a picture, read from the browser down to the computer. What is wrong stands on the thing itself.
+// Draws the cluster as layers, from the routes at the top to the host at the bottom. Each problem appears in the box of
+// the thing that has it.
 #pragma once
 
 #include <string>
@@ -11,7 +12,7 @@ namespace tbx {
 /// Returns the picture as HTML.
 std::string cluster_picture(const Overview& overview, const Drift& drift);
 
-/// "worker-02" for "lab-worker-02": within a page of one cluster that is enough.
+/// Removes the cluster's name from the front of `name`: "lab-worker-02" becomes "worker-02".
 std::string without_cluster(std::string_view cluster, std::string_view name);
 
 }  // namespace tbx

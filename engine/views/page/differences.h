@@ -1,4 +1,4 @@
-// What differs from the file, in words, by the thing that it is about.
+// Describes the differences from the cluster file in words, and groups them by node, addon or other target.
 #pragma once
 
 #include <map>
@@ -11,13 +11,13 @@
 namespace tbx {
 
 struct DifferenceText {
-  std::string field;  ///< "cpus", "Deployment traefik/traefik spec.replicas"; empty: the thing as a whole
+  std::string field;  ///< e.g. "cpus" or "Deployment traefik/traefik spec.replicas"; empty for the whole thing
   std::string text;   ///< "4, should be 2"
 };
 
 DifferenceText difference_text(const DriftedField& field);
 
-/// "cpus 4, should be 2", "replicas 3, should be 1": short enough to stand on the thing itself.
+/// Returns a text that fits into a box of the picture, such as "cpus 4, should be 2" or "replicas 3, should be 1".
 std::string short_difference(const DriftedField& field);
 
 struct NaturalOrder {
@@ -25,11 +25,11 @@ struct NaturalOrder {
 };
 using DifferencesByTarget = std::map<std::string, std::vector<const DriftedField*>, NaturalOrder>;
 
-/// Nothing of the thing is there yet, so there is nothing to compare.
+/// Whether the thing that has these fields does not exist yet, so that there is nothing to compare.
 bool is_missing(const std::vector<const DriftedField*>& fields);
 
-/// `is_waiting`: what the file asks for since the last apply, or else what somebody changed in the cluster. Pre:
-/// `drift` outlives it.
+/// Groups the differences by target. If `is_waiting`, returns the edits of the file since the last apply; otherwise,
+/// the changes that somebody made in the cluster. The result points into `drift`, which must outlive it.
 DifferencesByTarget differences_by_target(const Drift& drift, bool is_waiting);
 
 }  // namespace tbx

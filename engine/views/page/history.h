@@ -1,4 +1,4 @@
-// What happened to a cluster in the last days, for its page.
+// Renders a cluster's recent runs and troubles for its page.
 #pragma once
 
 #include <string>

@@ -19,7 +19,7 @@ namespace {
 struct Symbol {
   Sign sign;
   std::string_view css_class;
-  std::string_view path;  ///< within 16 x 16
+  std::string_view path;  ///< an SVG path in a 16 x 16 box
 };
 
 constexpr std::array symbols{
@@ -35,7 +35,7 @@ constexpr std::array symbols{
     Symbol{Sign::edited, "edited", "M3 13l1-3.5L10.5 3l2.5 2.5L6.5 12z"},
 };
 
-/// The code point that begins at `at`, which moves behind it. Pre: the text is valid UTF-8.
+/// Returns the code point that begins at `at`, and moves `at` past it. Pre: the text is valid UTF-8.
 std::uint32_t next_character(std::string_view text, std::size_t& at) {
   const auto byte = [&] { return static_cast<unsigned char>(text[at++]); };
   const std::uint32_t first = byte();

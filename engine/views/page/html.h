@@ -1,4 +1,4 @@
-// Small parts of the page.
+// Small HTML helpers that all pages use.
 #pragma once
 
 #include <string>
@@ -15,22 +15,23 @@ enum class Sign { busy, later, ok, differs, down, unknown, absent, asleep, refus
 /// The sign's class in the style sheet.
 std::string_view class_of(Sign sign);
 
-/// The sign as HTML. `word`: what a screen reader says instead.
+/// Returns the sign as HTML. A screen reader says `word` instead.
 std::string html_mark(Sign sign, std::string_view word = {});
 
-/// The shapes of all signs, once for the page.
+/// Returns the SVG shapes of all signs. A page includes them once.
 std::string html_marks();
 
 /// The script's hash for a Content-Security-Policy: "sha256-…".
 std::string script_digest(std::string_view script);
 
-/// "3:07", "1:05 h"
+/// Formats a duration like a stopwatch: "3:07", "1:05 h".
 std::string clock_text(double seconds);
 
 /// A duration for estimates: "40 s", "6 min", "1 h 5 min".
 std::string rough_duration(double seconds);
 
-/// `<time datetime="2026-12-24T11:32:00Z">2026-12-24 11:32 UTC</time>`; the script says it in the reader's own time.
+/// Returns an element such as `<time datetime="2026-12-24T11:32Z">2026-12-24 11:32 UTC</time>`. The page's script
+/// converts it to the reader's time zone.
 std::string html_time(std::int64_t seconds_since_1970);
 
 }  // namespace tbx

@@ -12,7 +12,7 @@
 namespace tbx {
 namespace {
 
-constexpr std::size_t most_alike = 8;  ///< lanes of nodes with the same steps, before they share one
+constexpr std::size_t most_alike = 8;  ///< if more nodes than this have the same steps, they share one lane
 
 enum class Floor { cluster, nodes, releases, routes };
 
@@ -59,7 +59,7 @@ std::vector<Lane> lanes_of(const std::vector<LaneStep>& all) {
 
   const auto time_of = [&](ActionId id) { return std::pair(all[id].start < 0, all[id].start); };
   std::vector<std::pair<Floor, Lane>> placed;
-  std::map<std::vector<std::size_t>, std::size_t> shared;  // into `placed`
+  std::map<std::vector<std::size_t>, std::size_t> shared;  // the values are indexes into `placed`
   for (auto& [place, steps] : by_place) {
     const auto kinds = kinds_in(all, steps);
     const bool is_shared = place.floor == Floor::nodes && alike[kinds] > most_alike;

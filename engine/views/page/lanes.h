@@ -1,4 +1,4 @@
-// A plan as lanes over time: one for each node and addon, one for routes, one for the cluster as a whole.
+// Sorts a plan's steps into the lanes of a chart: one for each node and addon, one for routes, and one for the cluster.
 #pragma once
 
 #include <string>
@@ -11,16 +11,16 @@ namespace tbx {
 
 /// The facts that decide a step's lane and its position there.
 struct LaneStep {
-  /// Index of the op in `all_ops`; an unknown op has a larger one, and goes to the cluster's lane.
+  /// The op's index in `all_ops`. An unknown op has an index past the end, and goes to the cluster's lane.
   std::size_t kind = 0;
   std::string target;
-  double start = -1;  ///< in seconds; -1: it never starts
+  double start = -1;  ///< in seconds; -1 if the step never starts
 };
 
 struct Lane {
-  std::string name;             ///< the target; "Cluster", "Routes"
-  std::size_t nodes = 0;        ///< more than one: so many nodes with the same steps share the lane
-  std::vector<ActionId> steps;  ///< by start; blocked ones last
+  std::string name;             ///< the steps' target, or "Cluster" or "Routes"
+  std::size_t nodes = 0;        ///< how many nodes share the lane because they have the same steps
+  std::vector<ActionId> steps;  ///< sorted by start time, with blocked steps last
 
   bool is_shared() const { return nodes > 1; }
 };

@@ -21,7 +21,7 @@
 namespace tbx {
 namespace {
 
-constexpr std::size_t most = 12;  ///< entries of a list beside the picture, and fields of one of them
+constexpr std::size_t most = 12;  ///< the most entries in a side list, and the most fields in one entry
 
 class Page {
  public:
@@ -62,7 +62,7 @@ class Page {
     if (overview_.life == Life::absent) return Sign::absent;
     if (overview_.life == Life::asleep) return Sign::asleep;
     if (overview_.life == Life::unknown) return Sign::unknown;
-    if (overview_.is_down || any_not_ready(true)) return Sign::down;  // what does not exist may just be new in the file
+    if (overview_.is_down || any_not_ready(true)) return Sign::down;  // a missing thing may just be new in the file
     if (input_.drift.has_changed_cluster()) return Sign::differs;
     if (!edits_.empty() || !input_.drift.refused.empty()) return Sign::edited;
     return plan_.complete() ? Sign::ok : Sign::unknown;
@@ -101,7 +101,7 @@ class Page {
                        rough_duration(timeline_.total_seconds));
   }
 
-  /// The notices of a plan's text, apart from the time, which stands in the sentence before them.
+  /// Renders the same notices as the text plan, except the estimated time, which lead() already gives.
   std::string render_notices() const {
     if (plan_.actions.empty()) return "";
     std::string items;
@@ -197,7 +197,7 @@ class Page {
   const Overview& overview_;
   const Plan& plan_;
   DifferencesByTarget differences_;
-  DifferencesByTarget edits_;  ///< what the file has changed since the last apply
+  DifferencesByTarget edits_;  ///< the edits of the file since the last apply
   Timeline timeline_;
 };
 

@@ -1,4 +1,4 @@
-// A cluster as one page for people: how it is, what differs, what waits, and what was done.
+// Renders a cluster as one HTML page: its health, its drift, its pending changes and its history.
 #pragma once
 
 #include <cstdint>
@@ -18,17 +18,16 @@ struct PageInput {
   const Overview& overview;
   const Plan& plan;
   const Drift& drift;              ///< the drift of `plan`
-  std::string arguments;           ///< by which every command finds the same cluster: "cluster.yaml"
-  std::int64_t look_seconds = 0;   ///< when the cluster was looked at, since 1970; 0: not said
+  std::string arguments;           ///< the arguments that select this cluster, such as "cluster.yaml"
+  std::int64_t look_seconds = 0;   ///< when the cluster was checked, since 1970; if 0, the page shows no time
   std::vector<PastRun> runs = {};  ///< newest first, like `troubles`
   std::vector<PastTrouble> troubles = {};
-  bool renews_itself = false;  ///< `tbx watch` serves it
+  bool renews_itself = false;  ///< `tbx watch` serves the page, which then refreshes itself
   HostTimes times = {};
 };
 
-/// Pure. One HTML file of ASCII characters alone: it survives every shell's redirection. It loads and sends nothing,
-/// and a browser that keeps to its Content-Security-Policy runs no script but the page's own, whatever is written in a
-/// name.
+/// Returns one HTML file. It is pure ASCII, so no shell's redirection can garble it. The page loads and sends nothing.
+/// Its Content-Security-Policy allows only the page's own script, whatever a name contains. Pure.
 std::string page_of(const PageInput& input);
 
 }  // namespace tbx

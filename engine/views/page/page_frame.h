@@ -1,4 +1,4 @@
-// What all pages have around their contents: one file that asks nobody for anything, and runs no script but its own.
+// The HTML frame that all pages share. A page is one file that loads nothing and runs only its own script.
 #pragma once
 
 #include <string>
@@ -8,12 +8,12 @@
 namespace tbx {
 
 struct PageFrame {
-  std::string title;           ///< also on the browser's tab
+  std::string title;           ///< shown on the browser's tab
   Sign sign = Sign::unknown;   ///< gives the page and its tab their colour
   std::string header;          ///< HTML, like `contents`
   std::string contents;        ///< the sections
   bool is_wide = true;         ///< the page has no side column
-  bool renews_itself = false;  ///< `tbx watch` serves the page, which then asks only that server for updates
+  bool renews_itself = false;  ///< `tbx watch` serves the page, which then polls that server for updates
 };
 
 /// Returns one HTML file. It is pure ASCII if the frame's contents are.

@@ -22,7 +22,7 @@ namespace tbx {
 namespace {
 
 struct Kind {
-  std::string_view name;  ///< its class in the style sheet
+  std::string_view name;  ///< the kind's class in the style sheet
   std::string_view word;
 };
 
@@ -72,7 +72,7 @@ class Chart {
 
   std::string box(std::string_view css, double start, double end) const { return axis_.box(css, start, end); }
 
-  /// Each lane gets its part of the line, so that the line needs no script.
+  /// Draws the longest chain as a line. Each lane holds its own part of the line, so no script is needed.
   void draw_chain() {
     const std::vector<ChainStretch> stretches = chain_over(lanes_, timeline_);
     for (std::size_t i = 0; i < stretches.size(); ++i) {
@@ -107,7 +107,7 @@ class Chart {
         lane.is_shared() ? render_shared_steps(lane) : render_steps(lane));
   }
 
-  /// While a node restarts, nothing runs on it: from the first step that disturbs it until it is back.
+  /// Draws the time in which a restarting node runs nothing: from the first step that disturbs it until it is back.
   std::string render_away(const Lane& lane) const {
     double start = -1;
     double end = -1;
@@ -225,7 +225,7 @@ class Chart {
   const Timeline& timeline_;
   TimeAxis axis_;
   std::vector<Lane> lanes_;
-  std::vector<std::string> chain_;  ///< by lane: its part of the longest chain
+  std::vector<std::string> chain_;  ///< for each lane, the HTML of its part of the longest chain
 };
 
 }  // namespace

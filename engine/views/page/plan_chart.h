@@ -8,7 +8,7 @@
 
 namespace tbx {
 
-/// HTML. Each lane opens to a list of its steps. Pre: the plan has actions.
+/// Returns the chart as HTML. Clicking a lane lists its steps. Pre: the plan has actions.
 std::string plan_chart(const Plan& plan, const Timeline& timeline);
 
 }  // namespace tbx

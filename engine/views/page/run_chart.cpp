@@ -156,7 +156,7 @@ class RunChart {
   const RunRecord& run_;
   double now_;
   TimeAxis axis_;
-  std::vector<LaneStep> places_;  ///< by step
+  std::vector<LaneStep> places_;  ///< one entry for each step of the run
 };
 
 }  // namespace

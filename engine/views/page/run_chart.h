@@ -1,4 +1,4 @@
-// The steps of a run as lanes over time: done, at work, and to come.
+// Draws the finished, running and waiting steps of a run as lanes over time.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace tbx {
 
-/// HTML. `now_seconds`: where the line of the present stands; below 0: nowhere, since the run is over. Pre: the run has
-/// steps, and those to come have their times from foresee().
+/// Returns the chart as HTML, with a line that marks the current time at `now_seconds`. For a run that is over, pass a
+/// negative time to omit the line. Pre: the run has steps, and foresee() has set the times of those that are waiting.
 std::string run_chart(const RunRecord& run, double now_seconds);
 
 /// How a step in some state is shown: its sign, and the word for a screen reader.

@@ -29,7 +29,7 @@ class RunPage {
   std::string render() const {
     const std::string aside = render_list(view_.is_under_way ? "Just now" : "What it was doing", {StepState::running}) +
                               render_list("What did not succeed", {StepState::failed, StepState::refused});
-    // The lists change all the time: the chart stands before them, and has its place, so that it never jumps.
+    // The lists change constantly. The chart comes first and keeps its width during a run, so that it never jumps.
     const bool is_wide = !view_.is_under_way && aside.empty();
     return framed_page(
         {.title = headline(),

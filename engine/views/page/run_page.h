@@ -1,4 +1,4 @@
-// A run on one page, while it goes on and when it has ended: how far it is, what it does just now, what failed.
+// Renders a running or finished run as one HTML page: its progress, its current steps and its failures.
 #pragma once
 
 #include <string>
@@ -9,12 +9,12 @@ namespace tbx {
 
 struct RunView {
   RunRecord run;
-  bool is_under_way = true;    ///< false for a run without an end means that it was killed
+  bool is_under_way = true;    ///< if this is false and the run has no recorded end, the run was killed
   double now_seconds = 0;      ///< since the run began
-  std::string arguments = {};  ///< by which every command finds the same cluster: "cluster.yaml"
+  std::string arguments = {};  ///< the arguments that select this cluster, such as "cluster.yaml"
 };
 
-/// Pure. It renews itself, so only a server can show it: see PageFrame.
+/// Returns the page. It refreshes itself, so it must come from a server: see PageFrame. Pure.
 std::string run_page(RunView view);
 
 }  // namespace tbx

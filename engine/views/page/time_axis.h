@@ -1,4 +1,4 @@
-// Time from left to right, as the charts of the page draw it.
+// The horizontal time axis of the page's charts.
 #pragma once
 
 #include <string>
@@ -12,9 +12,9 @@ class TimeAxis {
 
   /// The position of a time, in percent of the chart's width.
   double share(double seconds) const;
-  /// HTML of a stretch of time.
+  /// Returns an HTML element of class `css` that spans the time from `start` to `end`.
   std::string box(std::string_view css, double start, double end) const;
-  /// HTML: opens a chart, with its first row, which has the times. Lanes and `</div>` follow.
+  /// Returns the HTML that opens a chart, including the row of time labels. The caller adds the lanes and `</div>`.
   std::string open_chart() const;
 
  private:

@@ -1,4 +1,4 @@
-// How etcd is, in numbers and in a sentence.
+// Summarizes etcd's health in numbers and in a sentence.
 #pragma once
 
 #include <string>
@@ -8,11 +8,11 @@
 
 namespace tbx {
 
-/// "3 members, 3 healthy, tolerates 1 failure", where there is a leader; why nothing is known, or that etcd was never
-/// bootstrapped.
+/// Returns a text such as "3 members, 3 healthy, tolerates 1 failure" for an etcd that has a leader. If etcd's state is
+/// unknown or etcd was never bootstrapped, the text says so.
 std::string etcd_text(const EtcdState& etcd);
 
-/// If etcd has lost its quorum or its data, the text says what is left.
+/// Summarizes etcd. If etcd has lost its quorum or its data, the summary's `text` says what is left.
 EtcdOverview etcd_overview_of(const Ownership& ours);
 
 }  // namespace tbx

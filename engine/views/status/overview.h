@@ -1,4 +1,4 @@
-// How a cluster is, as data. The status, the page, the metrics and the watch all show this, so they never disagree.
+// A cluster's state as data. The status, the page, the metrics and the watch all show it, so they never disagree.
 #pragma once
 
 #include <cstdint>
@@ -23,28 +23,28 @@ BOOST_DESCRIBE_ENUM(Readiness, ready, not_ready, unknown)
 enum class ThingKind { node, addon, route };
 BOOST_DESCRIBE_ENUM(ThingKind, node, addon, route)
 
-/// A node, an addon or a route that the file names, or that is there although the file does not name it.
+/// A node, an addon or a route that is named in the file, exists in the cluster, or both.
 struct ThingOverview {
   ThingKind kind = ThingKind::node;
   std::string name;
   Readiness state = Readiness::unknown;
-  std::string reason = {};        ///< why it is not ready or not known, in a few words; empty if it is ready
-  bool is_wanted = true;          ///< the file names it
+  std::string reason = {};        ///< briefly, why `state` is not_ready or unknown; empty if it is ready
+  bool is_wanted = true;          ///< the file names this thing
   bool is_there = false;          ///< its VM, release or route exists
   std::string version;            ///< the running version of Talos or of the chart; empty if not known
-  std::string address;            ///< of a node: where the host reaches it; of a route: its URL
-  std::string role;               ///< of a node: "control-plane" or "worker"
-  std::string pool;               ///< of a node; empty if it stands in no pool
-  int cpus = 0;                   ///< of a node
-  std::int64_t memory_bytes = 0;  ///< of a node
-  bool is_running = false;        ///< of a node: its VM runs
-  bool is_cordoned = false;       ///< of a node: Kubernetes starts no new pods on it
+  std::string address;            ///< a node's address as seen from the host, or a route's URL
+  std::string role;               ///< a node's role: "control-plane" or "worker"
+  std::string pool;               ///< a node's pool; empty if the node is in no pool
+  int cpus = 0;                   ///< set only for a node
+  std::int64_t memory_bytes = 0;  ///< set only for a node
+  bool is_running = false;        ///< the node's VM is running
+  bool is_cordoned = false;       ///< Kubernetes starts no new pods on the node
 
   // The JSON document does not have the members below.
   bool is_control_plane = false;
-  std::string label = {};           ///< the state as `tbx status` prints it; empty for a node that has no Node to show
-  std::optional<Power> power = {};  ///< of a node's VM; empty if no VM was found
-  std::string vm_name = {};         ///< of a node's VM, if it differs from the node's name
+  std::string label = {};           ///< the state as `tbx status` prints it; empty if Kubernetes lacks the node
+  std::optional<Power> power = {};  ///< the power state of a node's VM; empty if no VM was found
+  std::string vm_name = {};         ///< the name of a node's VM, if it differs from the node's name
   bool operator==(const ThingOverview&) const = default;
 
   /// True if the thing needs no attention. A cordoned node is ready, but not well.
@@ -60,7 +60,7 @@ std::string group_title(const ThingOverview& node);
 struct SystemOverview {
   System system = System::hyperv;
   bool is_observable = false;
-  std::string reason;  ///< why it could not be checked
+  std::string reason;  ///< why the system could not be checked
   bool operator==(const SystemOverview&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(SystemOverview, (), (system, is_observable, reason))
@@ -77,21 +77,21 @@ BOOST_DESCRIBE_STRUCT(EtcdOverview, (), (members, healthy, failures_tolerated, t
 struct Overview {
   std::string cluster;
   Life life = Life::unknown;
-  std::string sentence;  ///< the first thing to say: "lab runs. worker-02 is not Ready."
+  std::string sentence;  ///< the headline: "lab runs. worker-02 is not Ready."
   std::string talos_version;
   std::string kubernetes_version;
   EtcdOverview etcd;
-  std::vector<SystemOverview> systems;  ///< all five, in the order of looking
+  std::vector<SystemOverview> systems;  ///< all five systems, in the order in which tbx checks them
   std::vector<ThingOverview> things;    ///< nodes by pool, then addons, then routes, each in the order of the file
-  bool is_down = false;                 ///< it can't run anything: no etcd, or no node that is Ready
-  std::int64_t host_memory_bytes = 0;   ///< all that the host has; 0: not known
+  bool is_down = false;                 ///< the cluster can't run anything: etcd is down, or no node is Ready
+  std::int64_t host_memory_bytes = 0;   ///< the host's total memory; 0 if not known
   bool operator==(const Overview&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Overview, (),
                       (cluster, life, sentence, talos_version, kubernetes_version, etcd, systems, things, is_down,
                        host_memory_bytes))
 
-/// Pure. `plan`: made from the same two values.
+/// Builds the overview. `plan` must have been made from `wanted` and `found`. Pure.
 Overview overview_of(const ClusterSpec& wanted, const Observed& found, const Plan& plan);
 
 }  // namespace tbx

@@ -1,4 +1,4 @@
-// An overview as the document of `tbx status --format json`.
+// Writes an overview as the JSON document of `tbx status --format json`.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace tbx {
 
-/// Schema: schemas/status.schema.json.
+/// The document follows schemas/status.schema.json.
 std::string overview_to_json(const Overview& overview);
 
 }  // namespace tbx

@@ -25,8 +25,8 @@ std::string short_name(const Overview& overview, const ThingOverview& thing) {
 struct WordsForKind {
   ThingKind kind;
   std::string_view noun;
-  std::string_view one;   ///< after one name
-  std::string_view many;  ///< after several
+  std::string_view one;   ///< the words that follow one name
+  std::string_view many;  ///< the words that follow several names
 };
 
 constexpr std::array<WordsForKind, 3> all_words{{{ThingKind::node, "node", "is not Ready", "are not Ready"},
@@ -41,7 +41,8 @@ std::string listed(const std::vector<std::string>& names, const WordsForKind& wo
   return fmt::format(" {} {}.", counted(names.size(), words.noun), many);
 }
 
-/// Nodes come first: while one is away, addons and routes often only follow from it.
+/// Describes the first kind of thing that is not ready. Nodes come first, because a node that is down often causes the
+/// failures of addons and routes.
 std::string trouble_of(const Overview& overview) {
   for (const WordsForKind& words : all_words) {
     std::vector<std::string> ill;

@@ -1,4 +1,4 @@
-// The one sentence that says first how a cluster is.
+// The headline that sums up a cluster's state.
 #pragma once
 
 #include <string>
@@ -8,10 +8,12 @@
 
 namespace tbx {
 
-/// "lab runs.", "lab runs. worker-02 is not Ready.", "lab does not exist yet." Pre: all else of `overview` is known.
+/// Returns a headline such as "lab runs.", "lab runs. worker-02 is not Ready." or "lab does not exist yet." Pre: all
+/// other members of `overview` are set.
 std::string sentence_of(const Overview& overview, const Ownership& ours);
 
-/// Why the cluster is down: "etcd has lost its quorum". Empty if it is not. Pre: as for sentence_of().
+/// Says why the cluster is down, such as "etcd has lost its quorum". Empty if it is not down. Pre: `life` and `things`
+/// of `overview` are set.
 std::string why_down(const Overview& overview, const Ownership& ours);
 
 }  // namespace tbx

@@ -16,7 +16,7 @@
 namespace tbx {
 namespace {
 
-/// The judgement of one thing. The members mean the same as in ThingOverview.
+/// The health of one thing. The members mean the same as in ThingOverview.
 struct Answer {
   Readiness state = Readiness::unknown;
   std::string reason;
@@ -121,7 +121,7 @@ class Things {
     describe(thing, place_of(wanted_, machine.name, machine.mark).role, &machine);
   }
 
-  /// A node without a VM has the sizes of the file, if any.
+  /// Fills in a node's role and observed facts. A node without a VM keeps the CPUs and memory from the file, if any.
   void describe(ThingOverview& thing, Role role, const Machine* machine) const {
     thing.is_control_plane = role == Role::control_plane;
     thing.role = thing.is_control_plane ? "control-plane" : "worker";

@@ -1,4 +1,4 @@
-// Nodes, addons and routes of an overview, one by one.
+// Lists the nodes, addons and routes for an overview, each with its state.
 #pragma once
 
 #include <vector>
@@ -8,8 +8,8 @@
 
 namespace tbx {
 
-/// The things that the file names, and the cluster's things that it does not name. Nodes by pool, then addons, then
-/// routes.
+/// Returns the things that the file names, plus those in the cluster that it does not name. The order is nodes by pool,
+/// then addons, then routes.
 std::vector<ThingOverview> things_of(const Ownership& ours);
 
 }  // namespace tbx
