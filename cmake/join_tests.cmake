@@ -1,5 +1,5 @@
-# Writes the tests of LIST_FILE one after the other into OUTPUT. In one source, their anonymous namespaces would be the same: each
-# gets its file's name instead.
+# Concatenates the test sources that LIST_FILE names into OUTPUT. Their anonymous namespaces would merge in one source,
+# so each is named after its file.
 file(STRINGS "${LIST_FILE}" files)
 file(WRITE "${OUTPUT}.new" "")
 foreach(file IN LISTS files)

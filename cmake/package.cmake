@@ -1,9 +1,10 @@
-# What a program that is to be given away needs, and what goes with it (make install, scripts/package.sh). On Linux it needs
-# nothing but the C library of the machine that it runs on, so that it starts where no build packages are, and where another
-# release of Debian has other versions of them.
+# Links tbx for distribution, and installs the files that ship with it (make install, scripts/package.sh). On Linux, tbx
+# needs only the machine's C library. It therefore starts without the build's packages, and on a Debian release that has
+# other versions of them.
 
-# tbx_link_archive(LIBRARY ARCHIVE): links a file, where it is there, in place of the shared library that an imported target
-# names. Their packages' own targets for archives define other macros, for which everything would be compiled again.
+# tbx_link_archive(LIBRARY ARCHIVE): makes the imported target LIBRARY link the static library ARCHIVE, if that exists,
+# instead of its shared library. The packages' own static targets define other macros, so using them would recompile
+# everything.
 function(tbx_link_archive library archive)
   find_library(${archive}_FILE ${archive})
   if(NOT TARGET ${library} OR NOT ${archive}_FILE)
@@ -24,7 +25,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" A
   if(fmt_type STREQUAL "SHARED_LIBRARY")
     add_library(tbx_fmt STATIC cmake/fmt_archive.cpp)
     target_include_directories(tbx_fmt SYSTEM PRIVATE $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>)
-    # Nothing in that file calls its functions, but others do.
+    # fmt_archive.cpp does not call its inline functions, but other files do, so the compiler must keep them.
     target_compile_options(tbx_fmt PRIVATE -fkeep-inline-functions -ffunction-sections)
     set(libtbx_fmt.a_FILE "${CMAKE_BINARY_DIR}/libtbx_fmt.a")
     tbx_link_archive(fmt::fmt libtbx_fmt.a)
@@ -34,12 +35,12 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" A
   set_target_properties(tbx PROPERTIES SKIP_BUILD_RPATH ON)
 endif()
 
-# Named after the package, whose name is not the program's: talos-box installs a tbx, too.
+# These folders have the package's name, not the program's, because talos-box also installs a program named tbx.
 install(FILES LICENSE DESTINATION share/doc/tbx-hyperv RENAME copyright)
 install(FILES schemas/cluster.schema.json DESTINATION share/tbx-hyperv)
 if(NOT CMAKE_CROSSCOMPILING)
-  # The program itself knows what to complete. The folder is made here, and old files go first, since the one who installs
-  # may be root, and the next one not.
+  # tbx generates its own completion scripts. The folder is made at configure time, and old files are removed first,
+  # because root may run one install and an ordinary user the next.
   set(completions "${CMAKE_BINARY_DIR}/completions")
   file(MAKE_DIRECTORY "${completions}")
   foreach(shell bash zsh fish)

@@ -1,4 +1,4 @@
-// What several rows of the command table share.
+// The groups, options and exit codes that several rows of the command table share.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// What `tbx watch` wrote down, for the commands that show it.
+// Reads the state that `tbx watch` saved, for the commands that show it.
 #pragma once
 
 #include <filesystem>

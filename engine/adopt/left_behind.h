@@ -20,8 +20,8 @@ struct LeftBehinds {
 };
 
 /// Lists etcd members and Nodes without a VM, unused disks, and old lines of the hosts file. The list omits anything
-/// that may still be in use: a VM that is only off, a disk behind a checkpoint, somebody else's line. If another
-/// computer could be running the machine, `what` says so.
+/// that may still be in use: a VM that is only off, a disk behind a checkpoint, somebody else's line. If a leftover's
+/// VM might run on another host, the entry's `what` says so.
 LeftBehinds left_behind_by_scripts(const FoundCluster& cluster, const ScriptTraces& traces, const HostState& host);
 
 }  // namespace tbx

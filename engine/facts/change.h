@@ -7,8 +7,8 @@
 
 namespace tbx {
 
-/// What a change is about. Code decides by the kind, never by the name of the field. Add a kind when a decision needs
-/// it.
+/// The kind of field that changed. Code must branch on the kind, never on the field's name. Add a kind when a decision
+/// needs it.
 enum class ChangeKind {
   other,
   address,         ///< an address that follows the host's network: in the hosts file, a credentials file or the pool

@@ -11,14 +11,14 @@
 
 namespace tbx {
 
-/// What an op's target names.
+/// The kind of thing that an op's target is.
 enum class About { node, release, cluster };
 
 /// The facts that an op's rules and effect depend on. Every `of_` value includes the host's facts. A wait observes its
 /// own goal, so it needs only the addresses.
 enum class Facts { no_facts, of_host, of_talos, of_kubernetes, of_talos_and_kubernetes, of_helm, of_access };
 
-/// What an op may take away, permanently or for a while.
+/// The kind of loss, permanent or temporary, that an op can cause.
 enum class Risk {
   harmless,    ///< takes nothing away
   workload,    ///< takes away something that runs in the cluster

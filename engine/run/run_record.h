@@ -22,7 +22,7 @@ struct RunStep {
   double start = -1;  ///< -1 if the step never starts
   double end = -1;
   double estimate_seconds = 0;
-  std::string note = {};                ///< what the step waits for, or why it did not succeed
+  std::string note = {};                ///< says what the step waits for, or why it did not succeed
   std::vector<std::size_t> after = {};  ///< the steps that must succeed before this one
 };
 

@@ -14,8 +14,8 @@ namespace tbx {
 /// change voids a plan that somebody reviewed. Systems that don't answer now are left out.
 std::vector<Change> moved_things(const ClusterSpec& wanted, const Observed& before, const Observed& now);
 
-/// Lists changes in all facts of the cluster that don't change by themselves. They explain why the same file now leads
-/// to other steps.
+/// Lists the stable facts that differ between `before` and `now`. These explain why the same file gives a different
+/// plan.
 std::vector<Change> moved_facts(const ClusterSpec& wanted, const Observed& before, const Observed& now);
 
 }  // namespace tbx

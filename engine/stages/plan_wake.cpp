@@ -14,7 +14,7 @@ namespace tbx {
 
 namespace {
 
-/// What an apply would do if the cluster were awake.
+/// Returns the plan that an apply would run if the cluster were awake.
 Plan plan_of_an_apply(const ClusterSpec& wanted, Observed found) {
   for (Machine& machine : found.host.machines) machine.mark.is_asleep = false;
   return make_plan(wanted, found);

@@ -7,8 +7,8 @@
 namespace tbx {
 
 /// Plans the cluster's own switch, if it has one. Returns the last step that must end before nodes can be made on the
-/// switch and the host can reach them, or no step if everything exists. Without an administrator, the host's address is
-/// refused, and nothing waits for it.
+/// switch and the host can reach them, or no step if everything exists. Without administrator rights, the step that
+/// assigns the host's IP address is refused, and no step waits for it.
 Step plan_own_switch(const Planning& planning, Step secrets);
 
 /// Moves the nodes of a running cluster to the switch that the file wants, or records the refusal. All steps planned

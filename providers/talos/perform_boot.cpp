@@ -118,8 +118,9 @@ bool is_running(const TalosWork& work, const NodeReach& reach) {
 
 /// The state at the beginning of an upgrade.
 struct Begun {
-  std::string boot;                     ///< the boot ID before the upgrade
-  std::optional<Error> broke_off = {};  ///< talosctl's error, if it broke off an upgrade that needs it to the end
+  std::string boot;  ///< the boot ID before the upgrade
+  /// The error of talosctl, if talosctl ended during an upgrade that can't finish without it.
+  std::optional<Error> broke_off = {};
 };
 
 /// If the node restarts with the old release, Talos went back to it, because the new one did not start.

@@ -1,4 +1,4 @@
-// What `tbx adopt` prints.
+// Formats the output of `tbx adopt`.
 #pragma once
 
 #include <string>

@@ -75,7 +75,7 @@ std::vector<ToolQuestion> tool_questions(const SimArguments& sim) {
   return questions;
 }
 
-/// What a simulated world knows about its host.
+/// Returns the health of the simulated world's host.
 Result<HostHealth> simulated_host(const SimArguments& sim, const std::string& spec_file, const ClusterSpec* spec) {
   ClusterSpec any;
   any.name = "tbx";

@@ -1,4 +1,4 @@
-// What `tbx list` prints: one line for each cluster of the host, or JSON.
+// Formats the output of `tbx list`: one line for each cluster of the host, or JSON.
 #pragma once
 
 #include <map>

@@ -70,7 +70,7 @@ void Checkers::check_foreign(const Step& step) {
   }
 }
 
-/// What somebody else installed in the cluster stays as it is while the cluster lives.
+/// Checks that no step changes a release or route that somebody else installed, as long as the cluster exists.
 void Checkers::check_installed_by_others(const Step& step) {
   const SimCluster* before = cluster_named(step.before, spec_.name);
   const SimCluster* after = cluster_named(step.after, spec_.name);
