@@ -30,7 +30,8 @@ dd if="$system" of="$disk" bs=1M seek=1 conv=notrunc status=none
 zstd -q -3 "$disk" -o "$work/disk.raw.zst"
 
 TBX_PACKED_DISK=$work/disk.raw.zst TBX_VIRTUAL_DISK=$work/disk.vhdx /usr/bin/time -f '%e s, %M KiB' \
-  "$tests" --gtest_also_run_disabled_tests --gtest_filter=VhdxDisk.DISABLED_UnpacksTheImageThatTheEnvironmentNames | tail -n 1
+  "$tests" --gtest_also_run_disabled_tests \
+  --gtest_filter=VhdxDisk.DISABLED_UnpacksTheDiskImageNamedByEnvironmentVariables | tail -n 1
 qemu-img check -q "$work/disk.vhdx"
 qemu-img compare -q -f vhdx -F raw "$work/disk.vhdx" "$disk"
 

@@ -26,10 +26,10 @@ left_out=(
   Notify.ANewWebhookGetsASecretAndASignedTestMessage                    # curl, which Windows has and wine has not
   PlanFile.FollowsALinkToTheFolderAndNotOneToTheFile                    # symbolic links
   PlanFile.OfAnAbsoluteValueFileTellsTheRelativeWayOrOnlyItsName        # /far is no absolute path
-  TravellingPlans.AtMostRefusesAPlanWithAHigherImpact                   # replacing a file that is open
-  UsersKubeconfig.AMergeKeepsTheFilesModeAndSymbolicLink                # symbolic links
+  TravellingPlans.TheAtMostOptionRefusesAPlanWithAHigherImpact          # replacing a file that is open
+  UsersKubeconfig.AKubeconfigMergeKeepsFilePermissionsAndSymbolicLinks  # symbolic links
   WorldFile.AConvergedWorldComesBackTheSame                             # replacing a file that is open
-  WriteArchive.TarUnpacksTheArchiveToTheSameTexts                       # tar, which Windows has and wine has not
+  WriteArchive.TarExtractsTheOriginalFilesFromAnArchiveThatTbxWrote     # tar, which Windows has and wine has not
 )
 failed=0
 shards=()

@@ -41,7 +41,7 @@ TEST_F(FileOfFolder, TheDefaultFileIsClusterYamlOrTheOnlyClusterFile) {
   }
 }
 
-TEST_F(FileOfFolder, CommandsThatChangeSomethingSayWhichFileTheyUse) {
+TEST_F(FileOfFolder, CommandsThatMakeChangesNameTheDefaultClusterFileTheyUse) {
   write("home.yaml", cluster("home", "{workers: {count: 1}}"));
   expect(1, "apply --sim w.json");  // without a terminal, tbx can't ask for confirmation
   EXPECT_TRUE(expect(0, "apply --sim w.json --yes").err.starts_with("Using home.yaml.\n"));
@@ -58,7 +58,7 @@ TEST_F(FileOfFolder, CommandsThatChangeSomethingSayWhichFileTheyUse) {
 }
 
 // A script with an empty variable may have meant another file.
-TEST_F(FileOfFolder, DeletingDataNeedsAConfirmationOrANamedFile) {
+TEST_F(FileOfFolder, DeletingDataNeedsAPromptOrAnExplicitClusterFile) {
   write("cluster.yaml", cluster("lab", "{workers: {count: 1}}"));
   expect(0, "apply --sim w.json --yes");
   EXPECT_TRUE(contains(expect(1, "destroy --sim w.json --yes").err, "tbx destroy cluster.yaml --yes"));

@@ -50,7 +50,7 @@ class FromWsl : public CommandTest {
   EnvironmentVariable powershell_{"TBX_POWERSHELL", ""};
 };
 
-TEST_F(FromWsl, StartsTbxExeWithTheSameWordsInTheSameFolder) {
+TEST_F(FromWsl, WslRunsTbxExeInTheSameFolderWithTranslatedPathsAndVariables) {
   const EnvironmentVariable password("GRAFANA_PASSWORD", "secret"), key("SOPS_AGE_KEY_FILE", "/home/jo/key"),
       kubectl("TBX_KUBECTL", "/usr/bin/kubectl"), others("WSLENV", "MINE/u");
   EXPECT_EQ(ask("plan cluster.yaml --format json -o /tmp/p.json --log=/tmp/tbx.log"), 3);
@@ -64,7 +64,7 @@ TEST_F(FromWsl, StartsTbxExeWithTheSameWordsInTheSameFolder) {
   EXPECT_FALSE(contains(variables, "TBX_KUBECTL")) << "Windows can't run it";
 }
 
-TEST_F(FromWsl, CommandsThatNeedNoHostDoNotStartTbxExe) {
+TEST_F(FromWsl, WslDoesNotRunTbxExeForCommandsThatNeedNoHyperV) {
   for (const char* line : {"plan --sim w.json", "plan --from snapshot.json", "validate", "completion bash",
                            "kubeconfig", "--version", "plan --no-such-option"}) {
     EXPECT_EQ(ask(line), std::nullopt) << line;
@@ -92,7 +92,7 @@ TEST_F(FromWsl, CommandsThatNeedNoHostDoNotStartTbxExe) {
   EXPECT_TRUE(contains(err_.str(), "warning: from WSL, tbx manages Hyper-V through tbx.exe"));
 }
 
-TEST_F(FromWsl, KeepsTheKubeconfigOfWslUpToDate) {
+TEST_F(FromWsl, TheWslKubeconfigIsUpdatedAfterTbxExeAppliesOrDestroys) {
   const auto own = [](const std::string& server) {
     return "clusters:\n- name: lab\n  cluster: {server: \"" + server +
            "\", certificate-authority-data: QUI=}\nusers:\n- name: admin@lab\n"
@@ -113,7 +113,7 @@ TEST_F(FromWsl, KeepsTheKubeconfigOfWslUpToDate) {
   EXPECT_FALSE(contains(read(".kube/config"), "lab"));
 }
 
-TEST_F(FromWsl, MakesTheFolderOfCredentialsPrivate) {
+TEST_F(FromWsl, WslMakesTheCredentialsFolderPrivateBeforeRunningTbxExe) {
   program("tbx.exe", "stat -c %a _out >mode; touch _out/file");
   EXPECT_EQ(ask("apply --yes"), 0);
   EXPECT_EQ(read("mode"), "700\n");
@@ -123,7 +123,7 @@ TEST_F(FromWsl, MakesTheFolderOfCredentialsPrivate) {
   EXPECT_FALSE(exists("_out"));
 }
 
-TEST_F(FromWsl, SignalsAreForwardedToTbxExe) {
+TEST_F(FromWsl, WslForwardsSigtermToTbxExe) {
   program("tbx.exe", "trap 'exit 7' TERM\ntouch ready\nwhile :; do sleep 0.05; done");
   const std::jthread other([] {
     while (!exists("ready")) std::this_thread::sleep_for(std::chrono::milliseconds(10));

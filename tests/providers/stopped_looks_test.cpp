@@ -65,7 +65,7 @@ struct AStoppedLook : testing::Test {
   Answering host{System::hyperv, [this](Observed& found) { found = stage.found; }};
 };
 
-TEST_F(AStoppedLook, StoppingWhilePowerShellHangsLeavesTheHostUnknown) {
+TEST_F(AStoppedLook, CancellingObserveWhilePowerShellHangsReportsTheHostAsUnknown) {
   const test::EnvironmentVariable program("TBX_POWERSHELL", silent_program());
   LocalPowerShell shell;
   LocalHostFiles files;
@@ -75,7 +75,7 @@ TEST_F(AStoppedLook, StoppingWhilePowerShellHangsLeavesTheHostUnknown) {
   EXPECT_EQ(found.host.reason, "stopped");
 }
 
-TEST_F(AStoppedLook, StoppingWhileTalosctlHangsLeavesTalosAndEtcdUnknown) {
+TEST_F(AStoppedLook, CancellingObserveWhileTalosctlHangsReportsTalosAndEtcdAsUnknown) {
   const test::EnvironmentVariable program("TBX_TALOSCTL", silent_program());
   LocalTools tools;
   TalosProvider talos(tools, stage.place.credentials());
@@ -86,7 +86,7 @@ TEST_F(AStoppedLook, StoppingWhileTalosctlHangsLeavesTalosAndEtcdUnknown) {
   EXPECT_EQ(found.etcd.presence, Presence::unknown);
 }
 
-TEST_F(AStoppedLook, StoppingWhileTheApiServerHangsLeavesKubernetesUnknown) {
+TEST_F(AStoppedLook, CancellingObserveWhileTheApiServerHangsReportsKubernetesAsUnknown) {
   boost::asio::io_context context;
   const tcp::acceptor hanging(context, {boost::asio::ip::make_address("127.66.6.9"), 6443});
   for (Machine& machine : stage.found.host.machines) machine.dhcp_address = "127.66.6.9";
@@ -95,7 +95,7 @@ TEST_F(AStoppedLook, StoppingWhileTheApiServerHangsLeavesKubernetesUnknown) {
   EXPECT_EQ(found.kubernetes.reason, "stopped");
 }
 
-TEST_F(AStoppedLook, StoppingWhileTheIngressHangsLeavesRoutesUnknown) {
+TEST_F(AStoppedLook, CancellingObserveWhileTheIngressHangsReportsRoutesAsUnknown) {
   test::HttpServer server([](const std::string&) { return test::HttpReply{"", test::Then::hang}; });
   Answering kubernetes(System::kubernetes, [](Observed& found) {
     found.kubernetes.presence = Presence::present;

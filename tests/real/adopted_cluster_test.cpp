@@ -99,7 +99,7 @@ class WholeStackAdoption : public WholeStack {
   std::size_t started_ = 0;  ///< the number of VMs started so far
 };
 
-TEST_F(WholeStackAdoption, AdoptsAClusterWithFlannelGeneratedHostNamesAndAMirror) {
+TEST_F(WholeStackAdoption, AClusterWithFlannelGeneratedHostNamesAndARegistryMirrorIsAdopted) {
   write("own.yaml", "machine: {registries: {mirrors: {docker.io: {endpoints: ['http://mirror']}}}}\n");
   make_cluster("old-cp-01", "old-worker-01", "--config-patch @own.yaml");
   await_two_nodes();
@@ -109,7 +109,7 @@ TEST_F(WholeStackAdoption, AdoptsAClusterWithFlannelGeneratedHostNamesAndAMirror
   grow_upgrade_shrink_and_destroy();
 }
 
-TEST_F(WholeStackAdoption, AdoptingAClusterWithCiliumLeavesItsChartsAlone) {
+TEST_F(WholeStackAdoption, AdoptingAClusterWithCiliumLeavesItsHelmReleasesAlone) {
   write("cilium.yaml", "cluster: {network: {cni: {name: none}}, proxy: {disabled: true}}\n");
   make_cluster("master", "k8s-worker-a", "--config-patch @cilium.yaml");
   const std::string helm = "--kubeconfig _out/kubeconfig ";

@@ -64,7 +64,7 @@ class RealTalosctl : public CommandTest {
   const EnvironmentVariable talosctl_;
 };
 
-TEST_F(RealTalosctl, AnImageIsFetchedWholeAlthoughTheRegistryBreaksOff) {
+TEST_F(RealTalosctl, AContainerImageIsFetchedIntactDespiteADroppedRegistryConnection) {
   std::atomic<bool> has_broken_off = false;
   const HttpServer server([&](const std::string& head) { return registry_that_breaks_off(head, has_broken_off); });
   LocalTools tools;

@@ -39,7 +39,7 @@ TEST_F(PublishedTalos, TheDefaultExampleServesItsDashboards) {
   open_dashboards("talos.local", dashboards);
 }
 
-TEST_F(PublishedTalos, TalosAndKubernetesAreUpgradedByAMinorRelease) {
+TEST_F(PublishedTalos, TalosAndKubernetesAreUpgradedByAMinorVersion) {
   const std::string old_talos = latest_talos_patch(12);
   const std::string old_kubernetes = latest_kubernetes_patch(35);
   use_published("apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: old}\nspec:\n  talos: {version: " + old_talos +
@@ -51,7 +51,7 @@ TEST_F(PublishedTalos, TalosAndKubernetesAreUpgradedByAMinorRelease) {
   converge_in_time();
 }
 
-TEST_F(PublishedTalos, ALostOneOfThreeControlPlanesIsReplaced) {
+TEST_F(PublishedTalos, ApplyRecoversAfterOneOfThreeControlPlaneVmsIsDeleted) {
   use_published(R"(apiVersion: tbx/v1
 kind: Cluster
 metadata: {name: three}
@@ -64,7 +64,7 @@ spec:
   converge_in_time();
 }
 
-TEST_F(PublishedTalos, TheSandboxStartsFromFetchedImagesWithoutANetwork) {
+TEST_F(PublishedTalos, TheSandboxStartsFromFetchedImagesWithoutInternetAccess) {
   use_example("sandbox");
   tbx(0, "fetch cluster.yaml");
   set_internet(false);

@@ -29,12 +29,12 @@ std::string own_address_in(const std::string& members) {
   return members.substr(begin, members.find(':', begin) - begin);
 }
 
-TEST_F(RealTalos, GoesFromNothingToAnEmptyPlan) {
+TEST_F(RealTalos, GoesFromNothingToARunningClusterThatMatchesItsFile) {
   write_cluster();
   converge();
 }
 
-TEST_F(RealTalos, ANodeSurvivesAMovedSubnetRestartsAndConfigChanges) {
+TEST_F(RealTalos, ANodeSurvivesASubnetChangeRestartsAndConfigChanges) {
   write_cluster();
   converge();
 
@@ -71,7 +71,7 @@ TEST_F(RealTalos, ANodeSurvivesAMovedSubnetRestartsAndConfigChanges) {
   EXPECT_NE(talosctl({"read", "/proc/sys/kernel/random/boot_id"}), boot) << "etcd's arguments want a restart";
 }
 
-TEST_F(RealTalos, TakesInAWorkerAndLetsItGo) {
+TEST_F(RealTalos, TakesInAWorkerNodeAndRemovesItFromTheClusterAgain) {
   write_cluster();
   converge_in_time();
   write_cluster("", "workers: {count: 1, memory: 3Gi}");
@@ -82,7 +82,7 @@ TEST_F(RealTalos, TakesInAWorkerAndLetsItGo) {
   EXPECT_EQ(kubernetes_nodes(), "node/real-cp-01\n");
 }
 
-TEST_F(RealTalos, TheClusterSurvivesItsDeletedVm) {
+TEST_F(RealTalos, AClusterKeepsItsDataWhenItsOnlyVmIsDeletedAndRecreated) {
   write_cluster();
   converge_in_time();
   const std::string member = line_with(answer_of({"etcd", "members"}), "https://10.77.");
@@ -94,7 +94,7 @@ TEST_F(RealTalos, TheClusterSurvivesItsDeletedVm) {
   EXPECT_EQ(answer_of_kubernetes({"get", "namespace", "kube-system", "-o", "jsonpath={.metadata.uid}"}), cluster);
 }
 
-TEST_F(RealTalos, KubernetesIsUpgradedByAPatchRelease) {
+TEST_F(RealTalos, KubernetesIsUpgradedByAPatchVersion) {
   write_cluster();
   converge_in_time();
   write("cluster.yaml", replaced(read("cluster.yaml"), "v1.34.3", "v1.34.4"));
@@ -133,7 +133,7 @@ TEST_F(RealTalos, AClusterOnItsOwnSwitchAnswersAfterAHostRestartWithoutAnApply) 
   tbx(0, "plan cluster.yaml --detailed-exitcode");
 }
 
-TEST_F(RealTalos, MovesToASwitchOfItsOwnAndBackWhileItRuns) {
+TEST_F(RealTalos, ARunningClusterMovesToItsOwnSwitchAndBack) {
   write_cluster();
   converge_in_time();
   const std::string node = own_address_in(answer_of({"etcd", "members"}));

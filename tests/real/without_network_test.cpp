@@ -31,14 +31,14 @@ class WholeStackFromABundle : public WholeStack {
   }
 };
 
-TEST(AttemptsToGoOut, TheKernelCountsAnAttemptToLeaveLoopback) {
+TEST(AttemptsToGoOut, TheKernelCountsAConnectionAttemptBeyondLoopback) {
   if (std::getenv("TBX_LOOPBACK_ONLY") == nullptr) GTEST_SKIP() << "there is a network: scripts/loopback_only.sh";
   const std::int64_t before = attempts_to_go_out();
   EXPECT_EQ(probe_http({{"192.0.2.1", 80, "example.com", "/"}}, 1).front().detail.find("HTTP"), std::string::npos);
   EXPECT_GT(attempts_to_go_out(), before);
 }
 
-TEST_F(WholeStackFromABundle, BundleBuildsTheSandboxWithoutOneRequestOutside) {
+TEST_F(WholeStackFromABundle, ABundleBuildsTheSandboxWithoutAnyInternetRequest) {
   // The lab's kubectl is 1.34, and tbx accepts only a kubectl that fits the cluster.
   use_published(
       replaced(std::string(embedded_example("sandbox")), "\nspec:\n", "\nspec:\n  kubernetes: {version: v1.34.3}\n"));

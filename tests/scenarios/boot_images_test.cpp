@@ -31,7 +31,7 @@ TEST_F(BootImages, EachNodeGetsACopyOfTheDiskImageAndInstallsNothing) {
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 }
 
-TEST_F(BootImages, TheIsoIsUsedIfNoMachineBootsFromTheDiskImage) {
+TEST_F(BootImages, TheIsoIsUsedIfNoVmBootsFromTheDiskImage) {
   write_cluster("workers: {count: 1}");
   expect(0, "world w.json ignore-disk-images");
   const std::string told = expect(0, "apply cluster.yaml --sim w.json --yes").err;
@@ -49,7 +49,7 @@ TEST_F(BootImages, TheIsoIsUsedIfNoMachineBootsFromTheDiskImage) {
   EXPECT_FALSE(contains(expect(0, "apply cluster.yaml --sim w.json --yes").err, "after several minutes"));
 }
 
-TEST_F(BootImages, APresentIsoIsUsedIfTheDiskImageCannotBeDownloaded) {
+TEST_F(BootImages, AnExistingIsoIsUsedIfTheDiskImageCannotBeDownloaded) {
   write_cluster("talos: {boot: iso}, workers: {count: 1}");
   apply();
   write_cluster("workers: {count: 2}");
@@ -62,13 +62,13 @@ TEST_F(BootImages, APresentIsoIsUsedIfTheDiskImageCannotBeDownloaded) {
   EXPECT_TRUE(contains(plan(), "download image v1.13.12-amd64.vhdx")) << "the next apply tries again";
 }
 
-TEST_F(BootImages, TheDownloadIsRetriedIfNoIsoIsPresent) {
+TEST_F(BootImages, AFailedDiskImageDownloadIsRetriedIfThereIsNoIso) {
   write_cluster("");
   expect(0, "world w.json fail-next download-image");
   EXPECT_FALSE(contains(expect(0, "apply cluster.yaml --sim w.json --yes").err, "ISO"));
 }
 
-TEST_F(BootImages, ANodeMayBootAnOlderTalosThanTheFileNames) {
+TEST_F(BootImages, ANodeCreatedFromAnOlderTalosImageIsUpgradedByTheNextApply) {
   write_cluster("talos: {version: v1.12.12}, kubernetes: {version: v1.34.12}");
   expect(0, "world w.json hide talos");
   expect(4, "apply cluster.yaml --sim w.json --yes");
@@ -79,18 +79,18 @@ TEST_F(BootImages, ANodeMayBootAnOlderTalosThanTheFileNames) {
   EXPECT_TRUE(contains(plan(), "nothing to do"));
 }
 
-TEST_F(BootImages, TheIsoIsUsedIfTheFileAsksForIt) {
+TEST_F(BootImages, NodesBootFromTheIsoIfTheClusterFileAsksForIt) {
   write_cluster("talos: {boot: iso}");
   EXPECT_TRUE(contains(plan(), "lab-cp-01 installs Talos and restarts"));
   EXPECT_FALSE(contains(apply(), ".vhdx"));
 }
 
-TEST_F(BootImages, ASchematicBootsFromTheIsoBecauseItsImagesHaveNoChecksums) {
+TEST_F(BootImages, ATalosSchematicDoesNotUseTheVhdxDiskImage) {
   write_cluster("talos: {schematic: " + std::string(64, 'a') + "}");
   EXPECT_FALSE(contains(plan(), ".vhdx"));
 }
 
-TEST_F(BootImages, AnUnfinishedClusterCanSwitchToTheIso) {
+TEST_F(BootImages, APartlyCreatedClusterCanSwitchToBootingFromTheIso) {
   write_cluster("");
   expect(0, "world w.json ignore-disk-images");
   expect(0, "world w.json at 60 fail-next start-machine");

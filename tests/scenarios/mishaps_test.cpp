@@ -54,7 +54,7 @@ TEST_F(Mishap, AReplacedWorkerGetsAFreshDiskEvenIfTheFirstDeletionFails) {
   EXPECT_FALSE(contains(apply(0).out, "DATA LOSS")) << "volumes of pods are on it";
 }
 
-TEST_F(Mishap, AnApplyStartsAStoppedControlPlaneOfTwo) {
+TEST_F(Mishap, ApplyStartsTheStoppedOneOfTwoControlPlanes) {
   make("controlPlane: {count: 2}");
   world("power-off lab-cp-02");
   apply(0);
@@ -74,7 +74,7 @@ TEST_F(Mishap, AControlPlaneWhoseEtcdMemberWasRemovedNeedsReplacing) {
   apply(0, " --replace lab-cp-01");
 }
 
-TEST_F(Mishap, DisksOfControlPlanesThatTheFileNoLongerNamesBringEtcdBack) {
+TEST_F(Mishap, ApplyAdvisesRecoveringEtcdFromTheDisksOfUnlistedControlPlanes) {
   make("controlPlane: {count: 3}");
   for (const char* node : {"lab-cp-01", "lab-cp-02", "lab-cp-03"}) world(std::string("delete-machine ") + node);
   name("controlPlane: {count: 1}");
@@ -86,7 +86,7 @@ TEST_F(Mishap, DisksOfControlPlanesThatTheFileNoLongerNamesBringEtcdBack) {
   make("controlPlane: {count: 3}");
 }
 
-TEST_F(Mishap, ARenamedControlPlaneIsReportedEvenIfTheFileNamesAnother) {
+TEST_F(Mishap, ApplyReportsARenamedControlPlaneVmInsteadOfCreatingAnother) {
   make("controlPlane: {nodes: [1]}");
   world("rename-machine lab-cp-01 old-server");
   name("controlPlane: {nodes: [2]}");
@@ -94,7 +94,7 @@ TEST_F(Mishap, ARenamedControlPlaneIsReportedEvenIfTheFileNamesAnother) {
   EXPECT_FALSE(contains(read("w.json"), "lab-cp-02")) << "nothing was made";
 }
 
-TEST_F(Mishap, ARefusedUpgradeTakesNoSnapshots) {
+TEST_F(Mishap, ARefusedUpgradeTakesNoEtcdSnapshots) {
   make("{talos: {version: v1.12.12}, kubernetes: {version: v1.34.12}, controlPlane: {count: 2}, workers: {count: 1}}");
   name("{talos: {version: v1.13.12}, kubernetes: {version: v1.34.12}, controlPlane: {count: 2}, workers: {count: 1}}");
   const std::size_t before = snapshots();
@@ -102,14 +102,14 @@ TEST_F(Mishap, ARefusedUpgradeTakesNoSnapshots) {
   EXPECT_EQ(snapshots(), before);
 }
 
-TEST_F(Mishap, ANodeThatMissedAnUpgradeOverTwoReleasesCatchesUp) {
+TEST_F(Mishap, AKubernetesUpgradeByTwoMinorVersionsSurvivesADeletedNode) {
   make("{talos: {version: v1.14.8}, kubernetes: {version: v1.35.10}, controlPlane: {count: 3}}");
   name("{talos: {version: v1.14.8}, kubernetes: {version: v1.37.4}, controlPlane: {count: 3}}");
   world("at 40 delete-node lab-cp-02");
   apply(0);
 }
 
-TEST_F(Mishap, AReleaseThatCannotChangeItsNamespaceKeepsItsRoute) {
+TEST_F(Mishap, ARefusedNamespaceChangeLeavesTheAddonsRouteWorking) {
   const std::string rest = "}], routes: {g.lab.local: grafana}}";
   make("{workers: {count: 1}, addons: [cilium, metallb, traefik, {name: monitoring" + rest);
   name("{workers: {count: 1}, addons: [cilium, metallb, traefik, {name: monitoring, namespace: observability" + rest);

@@ -98,7 +98,7 @@ class ProtectedNodes : public CommandTest {
   }
 };
 
-TEST_F(ProtectedNodes, ProtectedNodesSurviveRandomEdits) {
+TEST_F(ProtectedNodes, ProtectedNodesSurviveRandomClusterFileEdits) {
   const auto property = [] {
     begin_anew();
     for (int edits = pick(1, 3); edits > 0; --edits) edit_and_apply();

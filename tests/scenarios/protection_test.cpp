@@ -51,7 +51,7 @@ struct Edit {
   std::vector<std::string> protected_nodes;  ///< the protected nodes that the edit removes from the file
 };
 
-TEST_F(Protection, AProtectedNodeSurvivesRemovalFromTheFile) {
+TEST_F(Protection, AProtectedNodeSurvivesRemovalFromTheClusterFile) {
   const std::string data = "  - {name: data, count: 2, protect: true}\n";
   const std::vector<Edit> edits{
       {"count: 2, protect: true", "count: 1, protect: true", {"lab-data-02"}},
@@ -109,7 +109,7 @@ TEST_F(Protection, DestroyIsRefusedUntilAnApplySwitchesProtectionOff) {
 }
 
 /// The test starts like a cluster from an earlier tbx, in which no mark says protected.
-TEST_F(Protection, ExistingUnprotectedMachinesGetProtectionThroughTheirMarks) {
+TEST_F(Protection, ExistingVmsStayProtectedAfterTheirProtectedPoolLeavesTheFile) {
   edit(", protect: true", "");
   edit("  protectNodes: [lab-cp-03, lab-web-02]\n", "");
   applied();

@@ -89,7 +89,7 @@ std::string line_of(std::string_view command, const std::string& folder) {
   return line;
 }
 
-TEST_F(TwoFolders, AClusterSurvivesEveryCommandFromAnotherFolder) {
+TEST_F(TwoFolders, CommandsFromAnotherFolderDoNotChangeAClusterOfTheSameName) {
   const json before = machines_and_disks();
   for (const bool is_second_first : {true, false}) {
     for (const CommandInfo& command : all_commands()) {
@@ -105,7 +105,7 @@ TEST_F(TwoFolders, AClusterSurvivesEveryCommandFromAnotherFolder) {
   expect(0, "plan first/cluster.yaml --sim w.json --detailed-exitcode");
 }
 
-TEST_F(TwoFolders, AnotherFolderLeavesEvenStoppedMachinesAlone) {
+TEST_F(TwoFolders, ApplyAndDestroyFromAnotherFolderLeaveEvenStoppedVmsAlone) {
   expect(0, "world w.json power-off lab-worker-01");
   expect(0, "world w.json power-off lab-cp-01");
   const json before = machines_and_disks();
@@ -115,7 +115,7 @@ TEST_F(TwoFolders, AnotherFolderLeavesEvenStoppedMachinesAlone) {
   }
 }
 
-TEST_F(TwoFolders, AnotherFolderIsToldWhichFolderMadeTheCluster) {
+TEST_F(TwoFolders, AClusterNameConflictNamesTheFolderThatCreatedTheCluster) {
   const std::string made =
       "his host already has a cluster named lab, made from the folder " + fs::absolute("first").string();
   const auto folded = [](const std::string& text) {
@@ -157,7 +157,7 @@ TEST_F(TwoFolders, AMovedFolderStillOwnsItsCluster) {
   expect(0, "destroy moved/cluster.yaml --sim w.json --yes");
 }
 
-TEST_F(TwoFolders, AnotherNameIsAnotherClusterAndTheOldOneStays) {
+TEST_F(TwoFolders, PlanWarnsThatRenamingAClusterCreatesANewOneAndKeepsTheOld) {
   write("first/cluster.yaml", replaced(first_file, "name: lab", "name: shop"));
   const std::string said = expect(0, "plan first/cluster.yaml --sim w.json").err;
   EXPECT_TRUE(contains(
@@ -168,7 +168,7 @@ TEST_F(TwoFolders, AnotherNameIsAnotherClusterAndTheOldOneStays) {
       << "lab was not made there";
 }
 
-TEST_F(TwoFolders, ValidateWarnsOfFilesThatNameOneCluster) {
+TEST_F(TwoFolders, ValidateWarnsIfTwoFilesUseTheSameClusterName) {
   const CommandResult both = expect(0, "validate first/cluster.yaml second/cluster.yaml");
   EXPECT_TRUE(contains(both.err,
                        "warning: first/cluster.yaml and second/cluster.yaml describe clusters of the same name, lab"));

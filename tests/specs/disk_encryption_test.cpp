@@ -6,7 +6,7 @@
 namespace tbx {
 namespace {
 
-TEST(DiskEncryption, DetectsDisksEncryptedByNodeId) {
+TEST(DiskEncryption, DiskEncryptionKeyedByNodeIdIsDetectedInPatches) {
   NodeSpec node;
   node.patches = {
       R"({"machine":{"systemDiskEncryption":{"ephemeral":{"provider":"luks2","keys":[{"nodeID":{},"slot":0}]}}}})"};

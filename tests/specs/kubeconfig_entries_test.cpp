@@ -32,7 +32,7 @@ struct Row {
   std::string after;
 };
 
-TEST(KubeconfigEntries, MergesTheEntriesIntoEveryLayout) {
+TEST(KubeconfigEntries, AKubeconfigMergePreservesEachYamlOrJsonLayout) {
   const std::string head = "apiVersion: v1\nkind: Config\n";
   const std::vector<Row> rows{
       {"kubectl's own",
@@ -84,7 +84,7 @@ TEST(KubeconfigEntries, OnlyAMergeCreatesAMissingKubeconfig) {
   EXPECT_EQ(edited("", KubeconfigEdit::remove), "");
 }
 
-TEST(KubeconfigEntries, RefreshUpdatesOnlyEntriesThatStillExist) {
+TEST(KubeconfigEntries, AKubeconfigRefreshUpdatesOnlyEntriesThatStillExist) {
   KubeconfigEntries moved = lab;
   moved.server = "https://172.28.16.9:6443";
   moved.certificate = "RUY=";
@@ -105,7 +105,7 @@ TEST(KubeconfigEntries, RefreshUpdatesOnlyEntriesThatStillExist) {
   EXPECT_EQ(edited(without, KubeconfigEdit::refresh, moved), without) << "somebody deleted the context";
 }
 
-TEST(KubeconfigEntries, RemovesTheEntriesUnlessAnotherContextUsesThem) {
+TEST(KubeconfigEntries, KubeconfigEntriesAreRemovedUnlessAnotherContextUsesThem) {
   const auto file = [](const std::string& clusters, const std::string& contexts, const std::string& users,
                        const std::string& current) {
     return "clusters:\n" + clusters + "# between\ncontexts:\n" + contexts + "users:\n" + users +
@@ -120,7 +120,7 @@ TEST(KubeconfigEntries, RemovesTheEntriesUnlessAnotherContextUsesThem) {
             file(lab_cluster, of_talosctl, "", "prod"));
 }
 
-TEST(KubeconfigEntries, EditsLeaveEntriesOfOtherClustersAlone) {
+TEST(KubeconfigEntries, KubeconfigEditsLeaveEntriesOfOtherClustersAlone) {
   const std::string other_cluster = "clusters:\n- {name: lab, cluster: {certificate-authority-data: WFk=}}\n";
   const std::string other_user = "users:\n- name: lab\n  user: {token: t}\n";
   const std::string other_context = "contexts:\n- name: lab\n  context: {cluster: prod, user: jo}\n";
@@ -135,7 +135,7 @@ TEST(KubeconfigEntries, EditsLeaveEntriesOfOtherClustersAlone) {
   }
 }
 
-TEST(KubeconfigEntries, RefusesAKubeconfigThatCanNotBeEditedSafely) {
+TEST(KubeconfigEntries, AKubeconfigThatCannotBeEditedSafelyIsRefused) {
   const std::string twice = fmt::format("clusters:\n{}{}", lab_cluster, lab_cluster);
   for (const auto& [file, why] : std::vector<std::pair<std::string, std::string>>{
            {"clusters: [", "line 1: "},

@@ -11,7 +11,7 @@ std::string variable_in(const std::string& value, bool is_item = false) {
   return found ? found->name : "";
 }
 
-TEST(Placeholders, DetectsVariablesAsShellsAndWindowsWriteThem) {
+TEST(Placeholders, ShellAndWindowsVariableReferencesAreDetectedInValues) {
   const std::vector<std::pair<const char*, const char*>> cases{
       {"$GRAFANA_PASSWORD", "GRAFANA_PASSWORD"},
       {"$TOKEN", "TOKEN"},

@@ -39,7 +39,7 @@ std::string daemon(const std::string& pod) {
 
 const std::string containers = "      containers: [{name: a, image: \"{{ .Values.image }}\"}]\n";
 
-TEST(PodSecurity, WarnsOfALocalChartThatNeedsAPrivilegedNamespace) {
+TEST(PodSecurity, ValidationWarnsOfALocalChartThatNeedsAPrivilegedNamespace) {
   const auto needs = [](const std::string& used) {
     return Lines{
         fmt::format("5:31: the pods of this chart use {}, which Pod Security forbids in the namespace own (level "
@@ -75,7 +75,7 @@ TEST(PodSecurity, WarnsOfALocalChartThatNeedsAPrivilegedNamespace) {
   EXPECT_EQ(said_of(daemon(path), ", namespace: monitoring}, {name: monitoring"), Lines{}) << "it is privileged anyway";
 }
 
-TEST(PodSecurity, TheSecurityLevelComesFromTheFileOrTheCatalogue) {
+TEST(PodSecurity, ThePodSecurityLevelComesFromTheClusterFileOrTheAddonCatalogue) {
   const auto is_privileged = [](const std::string& addon) {
     const Files files{{"own/Chart.yaml", "name: own"}};
     return spec_of(load_keys("addons: [metallb, {" + addon + "}]", files)).addons.back().namespace_privileged;
@@ -90,7 +90,7 @@ TEST(PodSecurity, TheSecurityLevelComesFromTheFileOrTheCatalogue) {
       is_privileged("name: traefik, values: {service: {spec: {type: NodePort}}, ports: {web: {nodePort: 30080}}}"));
 }
 
-TEST(PodSecurity, RaisingTheSecurityLevelOnlyUpdatesTheNamespace) {
+TEST(PodSecurity, RaisingThePodSecurityLevelUpdatesOnlyTheNamespace) {
   const auto cluster = [](const std::string& keys) {
     return spec_of(load_keys("addons: [{name: own, chart: 'oci://r.example.org/own', version: 1.0.0" + keys + "}]"));
   };

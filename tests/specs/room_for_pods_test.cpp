@@ -20,7 +20,7 @@ int ranges_of(const std::string& keys) {
   return ranges ? static_cast<int>(ranges->count) : -1;
 }
 
-TEST(PodRanges, CountsThePodRangesThatKubernetesCanAssign) {
+TEST(PodRanges, ThePodCidrCountFollowsThePodSubnetAndTheNodeMaskSize) {
   const std::string controller = "controlPlane: {patches: [{cluster: {controllerManager: {extraArgs: ";
   const std::string document = "controlPlane: {patches: [{apiVersion: v1alpha1, kind: ";
   const std::vector<std::pair<std::string, int>> cases{
@@ -44,7 +44,7 @@ TEST(PodRanges, CountsThePodRangesThatKubernetesCanAssign) {
   EXPECT_EQ(pod_ranges(spec)->count, 4U) << "of two subnets the smaller";
 }
 
-TEST(PodRanges, WarnsOfTooFewPodRangesAndSuggestsASubnet) {
+TEST(PodRanges, ValidationWarnsOfATooSmallPodSubnetAndSuggestsALargerOne) {
   const auto told = [](const std::string& place, const std::string& subnet, int enough, int nodes,
                        const std::string& fitting) {
     return Lines{fmt::format(
@@ -65,7 +65,7 @@ TEST(PodRanges, WarnsOfTooFewPodRangesAndSuggestsASubnet) {
   for (const auto& [keys, problems] : cases) EXPECT_EQ(problems_in(keys), problems) << keys;
 }
 
-TEST(PodRanges, RefusesNewNodesThatWouldGetNoPodRange) {
+TEST(PodRanges, PlanRefusesNewNodesThatWouldGetNoPodCidr) {
   const auto cluster = [](int workers, const std::string& pool = "worker") {
     return spec_of(load_keys(
         fmt::format("network: {{podSubnet: 10.244.0.0/22}}\nworkers: [{{name: {}, count: {}}}]", pool, workers)));
@@ -90,7 +90,7 @@ TEST(PodRanges, RefusesNewNodesThatWouldGetNoPodRange) {
   EXPECT_EQ(refused_in(make_plan(cluster(5), lost)), Lines{});
 }
 
-TEST(Pods, WarnsOfPodsThatNoNodeAcceptsAndNamesTheTaint) {
+TEST(Pods, ValidationWarnsOfUnschedulableAddonPodsAndNamesTheTaint) {
   const std::string way_out =
       ". Add a worker without a taint, set schedulable: true for the control plane, or add tolerations to the values";
   const std::string tainted = "each node that may run workloads has a taint, such as ";

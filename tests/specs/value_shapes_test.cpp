@@ -27,7 +27,7 @@ Lines one_key(const std::string& key, const std::string& form) {
 
 constexpr const char* other = "name: app, chart: app, repo: https://example.org, version: 1.0.0";
 
-TEST(ValueShapes, ADottedPathGetsAWarningWithItsNestedForm) {
+TEST(ValueShapes, ADottedKeyInHelmValuesGetsAWarningWithItsNestedForm) {
   struct Row {
     std::string addon;
     std::string values;
@@ -50,7 +50,7 @@ TEST(ValueShapes, ADottedPathGetsAWarningWithItsNestedForm) {
   }
 }
 
-TEST(ValueShapes, KeysThatReallyHaveDotsAreLeftAlone) {
+TEST(ValueShapes, HelmValueKeysThatLegitimatelyContainDotsGetNoWarning) {
   const Files files{{"own/Chart.yaml", "name: own"}, {"own/values.yaml", "app.mode: fast"}};
   for (const auto& [addon, values] : std::vector<std::pair<std::string, std::string>>{
            {"name: monitoring", "grafana: {grafana.ini: {server: {root_url: http://g}}}"},
@@ -71,7 +71,7 @@ TEST(ValueShapes, KeysThatReallyHaveDotsAreLeftAlone) {
   }
 }
 
-TEST(ValueShapes, WarnsOfAKubernetesObjectGivenAsValues) {
+TEST(ValueShapes, ValidationWarnsOfAKubernetesObjectGivenAsHelmValues) {
   const auto said_of_file = [](const std::string& text) {
     return problems_in("addons: [{name: monitoring, valuesFile: v.yaml}]", {{"v.yaml", text}});
   };
@@ -90,7 +90,7 @@ TEST(ValueShapes, WarnsOfAKubernetesObjectGivenAsValues) {
   EXPECT_EQ(said_of_file("kind: DaemonSet\ngrafana: {replicas: 1}\n"), Lines{}) << "some charts have such a value";
 }
 
-TEST(ValueShapes, WarnsOfValuesNestedUnderTheChartsOwnName) {
+TEST(ValueShapes, ValidationWarnsOfHelmValuesNestedUnderTheChartsOwnName) {
   const auto own_name = [](const std::string& name) {
     return Lines{fmt::format(
         "warning: the chart ignores values nested under the key \"{}\", its own name: move them one level up", name)};

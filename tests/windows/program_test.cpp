@@ -91,7 +91,7 @@ TEST_F(WindowsProgram, TbxExeCreatesRepairsAndDestroysASimulatedCluster) {
   tbx(0, "destroy cluster.yaml --yes --sim w.json");
 }
 
-TEST_F(WindowsProgram, AnEditKeepsTheEncodingAndLineEndsOfTheFile) {
+TEST_F(WindowsProgram, ScaleKeepsTheEncodingAndLineEndingsOfTheClusterFile) {
   tbx(0, "init lab");
   const std::string before = read("cluster.yaml");
   write("cluster.yaml", as_powershell_saves(before));
@@ -136,7 +136,7 @@ spec:
   std::unique_ptr<EnvironmentVariable> powershell_;
 };
 
-TEST_F(WindowsProgramOnAHost, AnInterruptedApplyGoesOnToAnEmptyPlan) {
+TEST_F(WindowsProgramOnAHost, ASecondApplyFinishesAnInterruptedOne) {
   tbx(130, std::string("apply cluster.yaml --yes") + simulated, 8);
   tbx(0, std::string("apply cluster.yaml --yes") + simulated);
   tbx(0, std::string("plan cluster.yaml --detailed-exitcode") + simulated);

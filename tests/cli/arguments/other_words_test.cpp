@@ -21,7 +21,7 @@ class OtherWordsTest : public CommandTest {
   }
 };
 
-TEST_F(OtherWordsTest, CommandsOfOtherToolsGetAHintToOurs) {
+TEST_F(OtherWordsTest, CommandsOfOtherToolsGetAHintToTheTbxEquivalent) {
   expect_answers({
       {"delete c.yaml", "unknown command \"delete\": tbx destroy cluster.yaml deletes the whole cluster, tbx remove"},
       {"up", "tbx apply cluster.yaml"},
@@ -42,7 +42,7 @@ TEST_F(OtherWordsTest, CommandsOfOtherToolsGetAHintToOurs) {
   });
 }
 
-TEST_F(OtherWordsTest, OptionsOfOtherToolsGetAHintToOurs) {
+TEST_F(OtherWordsTest, OptionsOfOtherToolsGetAHintToTheTbxEquivalent) {
   expect_answers({
       {"apply c.yaml --auto-approve", "unknown option \"--auto-approve\": write --yes"},
       {"apply c.yaml -auto-approve", "write --yes"},
@@ -70,7 +70,7 @@ TEST_F(OtherWordsTest, ALongOptionWithOneDashIsNotReadAsAFileName) {
 }
 
 /// Scripts may rely on such a file, so tbx writes it. People who know kubectl don't expect it, so tbx warns.
-TEST_F(OtherWordsTest, AFileNamedLikeAFormatIsWrittenWithAWarning) {
+TEST_F(OtherWordsTest, AnOutputFileNamedJsonIsWrittenWithAWarning) {
   write("c.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   const std::string warning = "warning: --output is the name of a file, so tbx writes a file called json. ";
   EXPECT_TRUE(
@@ -80,12 +80,12 @@ TEST_F(OtherWordsTest, AFileNamedLikeAFormatIsWrittenWithAWarning) {
       contains(expect(0, "observe c.yaml --sim w.json -o json").err, warning + "Without --output, tbx prints JSON"));
 }
 
-TEST_F(OtherWordsTest, NoArgumentsShowTheHelpAndVersionHasSeveralSpellings) {
+TEST_F(OtherWordsTest, TbxWithoutArgumentsShowsHelpAndVersionHasSeveralSpellings) {
   EXPECT_EQ(expect(1, "").out, expect(0, "--help").out);
   for (const char* version : {"version", "-v", "-version"}) EXPECT_EQ(expect(0, version).out, expect(0, "-V").out);
 }
 
-TEST(OtherWords, HintsShadowNoCommandAndNameOnlyExistingOnes) {
+TEST(OtherWords, CommandHintsShadowNoRealCommandAndSuggestOnlyExistingOnes) {
   std::set<std::string> words;
   for (const OtherWords& row : other_commands()) {
     for (const std::string& word : words_of(std::string(row.words))) {

@@ -42,7 +42,7 @@ spec:
   }
 };
 
-TEST_F(AcceptTest, AnAcceptedNumberIsShownApartFromDrift) {
+TEST_F(AcceptTest, PlanAndDriftListAnAcceptedReplicaCountSeparatelyFromDrift) {
   EXPECT_TRUE(contains(drift(2).out, "is 3, should be 1"));
 
   write_lab(entry("[1, 5]"));
@@ -64,7 +64,7 @@ TEST_F(AcceptTest, AnAcceptedNumberIsShownApartFromDrift) {
   }
 }
 
-TEST_F(AcceptTest, ANumberIsDriftOutsideItsRangeOrAfterItsLastDay) {
+TEST_F(AcceptTest, AnAcceptedReplicaCountIsDriftOutsideItsRangeOrAfterItExpires) {
   write_lab(entry("[1, 2]"));
   EXPECT_TRUE(contains(drift(2).out, "is 3, should be 1"));
 
@@ -78,20 +78,20 @@ TEST_F(AcceptTest, ANumberIsDriftOutsideItsRangeOrAfterItsLastDay) {
   EXPECT_TRUE(contains(over.err, "2026-01-31 has passed"));
 }
 
-TEST_F(AcceptTest, AnUpgradeForAnotherReasonKeepsTheAcceptedNumber) {
+TEST_F(AcceptTest, AnUnrelatedHelmUpgradeKeepsAnAcceptedReplicaCount) {
   write_lab(entry("[1, 5]"));
   expect(0, "world w.json edit-release traefik logs.general.level=DEBUG");
   expect(0, "apply cluster.yaml --sim w.json --yes");
   EXPECT_TRUE(contains(drift(0).out, "is 3, but the chart says 1"));
 }
 
-TEST_F(AcceptTest, CarryNumbersWritesAcceptedNumbersIntoAManifest) {
+TEST_F(AcceptTest, TheCarryNumbersOptionWritesAReplicaCountIntoAManifest) {
   write("carried.json", R"({"namespace": "web", "numbers": {"Deployment web/web spec.replicas": 3}})");
   const std::string manifest = "kind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1}\n";
   EXPECT_TRUE(contains(expect(0, "--carry-numbers carried.json", manifest).out, R"("spec":{"replicas":3})"));
 }
 
-TEST_F(AcceptTest, WatchIgnoresAnAcceptedNumberAndRecordsWhenOtherDriftBegan) {
+TEST_F(AcceptTest, WatchIgnoresAnAcceptedReplicaCountAndRecordsWhenOtherDriftBegan) {
   write_lab(entry("[1, 5]"));
   expect(0, "world w.json set lab-worker-01 cpus=8");
   for (int look = 0; look < 4; ++look) {

@@ -20,7 +20,7 @@ class ClusterPage : public CommandTest {
   ClusterPage() { write("cluster.yaml", lab); }
 };
 
-TEST_F(ClusterPage, IsTheSameForPlanDriftAndStatus) {
+TEST_F(ClusterPage, PlanDriftAndStatusShowTheSameHtmlHeadlineForAMissingCluster) {
   for (const std::string command : {"plan", "drift", "status"}) {
     const int code = command == "drift" ? 2 : 0;
     const std::string page = expect(code, command + " cluster.yaml --sim w.json --format html").out;
@@ -29,14 +29,14 @@ TEST_F(ClusterPage, IsTheSameForPlanDriftAndStatus) {
   }
 }
 
-TEST_F(ClusterPage, OfAnApplySaysHowItEnded) {
+TEST_F(ClusterPage, TheHtmlReportOfAnApplyShowsItsOutcome) {
   expect(0, "apply cluster.yaml --sim w.json --yes --report lab.html");
   const std::string page = read("lab.html");
   EXPECT_TRUE(contains(page, "<h1>lab runs. It matches its file.</h1>"));
   EXPECT_TRUE(contains(page, "Everything was done."));
 }
 
-TEST_F(ClusterPage, TellsAnEditOfTheFileFromAChangeOfTheCluster) {
+TEST_F(ClusterPage, TheHtmlReportDistinguishesClusterFileEditsFromDrift) {
   const auto expect_headline = [](const std::string& headline) {
     for (const std::string command : {"plan", "drift", "status"}) {
       const int code = command == "drift" ? 2 : 0;
@@ -53,12 +53,12 @@ TEST_F(ClusterPage, TellsAnEditOfTheFileFromAChangeOfTheCluster) {
   expect_headline("lab runs. 1 thing differs from what was applied last.");
 }
 
-TEST_F(ClusterPage, NeverReplacesTheClustersFile) {
+TEST_F(ClusterPage, ApplyRefusesToWriteItsReportOverTheClusterFile) {
   expect(1, "apply cluster.yaml --sim w.json --yes --report ./cluster.yaml");
   EXPECT_EQ(read("cluster.yaml"), lab);
 }
 
-TEST_F(ClusterPage, HasItsFactsAsJsonToo) {
+TEST_F(ClusterPage, StatusJsonHasTheSummaryAndNodeStatesAndMatchesItsSchema) {
   expect(0, "apply cluster.yaml --sim w.json --yes");
   const json status = json::parse(expect(0, "status cluster.yaml --sim w.json --format json").out);
   EXPECT_EQ(schema_violations(status, "status"), std::vector<std::string>{});

@@ -33,7 +33,7 @@ spec:
   }
 };
 
-TEST_F(DriftCommand, TellsAnEditOfTheFileFromAChangeOfTheCluster) {
+TEST_F(DriftCommand, DriftDistinguishesClusterFileEditsFromChangesToTheCluster) {
   EXPECT_EQ(drift(0), "lab matches its file.\n");
 
   write_lab(2, "6Gi");
@@ -61,7 +61,7 @@ TEST_F(DriftCommand, TellsAnEditOfTheFileFromAChangeOfTheCluster) {
   EXPECT_EQ(drift(0), "lab matches its file.\n");
 }
 
-TEST_F(DriftCommand, ComparesWithTheFileIfNoApplyWasRecorded) {
+TEST_F(DriftCommand, DriftComparesWithTheClusterFileIfNoApplyWasRecorded) {
   std::filesystem::remove("w.json.out/lab/applied.json");
   write_lab(3, "4Gi");
   EXPECT_EQ(drift(2).find("wait"), std::string::npos);

@@ -20,7 +20,7 @@ TEST_F(Fetch, FetchDownloadsOnceWhatTheNextApplyNeeds) {
   EXPECT_TRUE(contains(expect(0, "plan cluster.yaml --sim w.json").out, "nothing to do"));
 }
 
-TEST_F(Fetch, AnOlderTalosKeepsTheImageIsoUntilItsUpgrade) {
+TEST_F(Fetch, AnOlderTalosKeepsTheImageCacheIsoUntilItIsUpgraded) {
   const auto write_release = [](const std::string& talos) {
     write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {talos: {version: " + talos +
                               "}, kubernetes: {version: v1.34.12}, workers: {count: 1}}\n");
@@ -35,7 +35,7 @@ TEST_F(Fetch, AnOlderTalosKeepsTheImageIsoUntilItsUpgrade) {
   EXPECT_TRUE(contains(told, "eject the ISO with container images"));
 }
 
-TEST_F(Fetch, ABundleOfASimulatedHostIsRefused) {
+TEST_F(Fetch, FetchRefusesToWriteABundleForASimulatedHost) {
   EXPECT_TRUE(contains(expect(1, "fetch cluster.yaml --sim w.json --bundle lab.cpio").err, "leave out --bundle"));
   EXPECT_FALSE(exists("lab.cpio"));
 }

@@ -27,7 +27,7 @@ class KubeconfigCommand : public CommandTest {
   EnvironmentVariable kubeconfig_{"KUBECONFIG", "own"};  // no rehearsal may touch this file
 };
 
-TEST_F(KubeconfigCommand, KubeconfigPrintsOnlyItsPathOnStdout) {
+TEST_F(KubeconfigCommand, TheKubeconfigCommandPrintsOnlyThePathOnStdout) {
   EXPECT_TRUE(contains(run("", 1), "lab has no kubeconfig yet: run tbx apply cluster.yaml"));
   expect(0, "apply --sim w.json --yes");
   const CommandResult result = expect(0, "kubeconfig cluster.yaml --sim w.json");

@@ -46,7 +46,7 @@ TEST_F(ListCommand, ListShowsTheResourcesAndTheFileOfEachCluster) {
                         file_in("home"), file_in("office")));
 }
 
-TEST_F(ListCommand, TheJsonOfListMatchesItsSchema) {
+TEST_F(ListCommand, ListJsonMatchesItsSchema) {
   make_cluster("home", "lab");
   expect(0, "stop home/cluster.yaml --sim w.json --yes");
   const json document = json::parse(expect(0, "list --sim w.json --format json").out);

@@ -15,7 +15,7 @@ class Notify : public CommandTest {
   }
 };
 
-TEST_F(Notify, AddsListsAndRemovesReceiversByTheirHosts) {
+TEST_F(Notify, NotifyAddsListsAndRemovesReceiversByHostName) {
   EXPECT_EQ(notify("").err, "Nobody gets messages about lab yet. To add somebody, run tbx notify cluster.yaml --add\n");
   EXPECT_EQ(
       notify("--add", 0, "https://hooks.slack.com/services/SECRET\n").err,

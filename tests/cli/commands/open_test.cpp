@@ -30,7 +30,7 @@ class OpenCommand : public CommandTest {
   static std::string here(const std::string& file) { return (std::filesystem::current_path() / file).string(); }
 };
 
-TEST_F(OpenCommand, ListsTheDashboardsIfTheUserNamesNone) {
+TEST_F(OpenCommand, OpenListsTheDashboardsIfTheUserNamesNone) {
   const CommandResult result = expect(0, "open --sim w.json");
   EXPECT_EQ(result.out,
             "grafana  http://grafana.lab.local/\n"
@@ -51,7 +51,7 @@ TEST_F(OpenCommand, OpenSaysThatTheClusterIsStopped) {
   EXPECT_TRUE(contains(result.err, "To start it again: tbx start cluster.yaml --sim w.json\n"));
 }
 
-TEST_F(OpenCommand, ShowsTheLoginOnlyOnATerminal) {
+TEST_F(OpenCommand, OpenShowsDashboardCredentialsOnlyOnATerminal) {
   const std::string line = "open cluster.yaml grafana --sim w.json";
   EXPECT_TRUE(contains(expect(0, line, "", Stage::terminal).err, "User: admin\nPassword: admin\n"));
   EXPECT_EQ(expect(0, line).out, "http://grafana.lab.local/\n");
@@ -64,7 +64,7 @@ TEST_F(OpenCommand, ShowsTheLoginOnlyOnATerminal) {
   EXPECT_TRUE(contains(expect(0, line, "", Stage::terminal).err, "Password: s3cret\n"));
 }
 
-TEST_F(OpenCommand, OpensTheBrowserAndReadsTheLoginFromTheCluster) {
+TEST_F(OpenCommand, OpenLaunchesTheBrowserAndReadsCredentialsFromAKubernetesSecret) {
   write_spec("{admin: {existingSecret: login, passwordKey: pass}}");
   program("xdg-open", "printf '%s' \"$1\" >opened.new && mv opened.new opened");
   program("kubectl", R"(echo "$*" >asked; echo '{"data": {"admin-user": "am8=", "pass": "czNjcmV0"}}')");

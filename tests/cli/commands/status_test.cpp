@@ -23,7 +23,7 @@ class StatusCommand : public CommandTest {
   static std::string status(const std::string& options = "") { return expect(0, "status --sim w.json" + options).out; }
 };
 
-TEST_F(StatusCommand, AHealthyClusterTakesThreeLines) {
+TEST_F(StatusCommand, StatusSummarizesAHealthyClusterInThreeLines) {
   EXPECT_EQ(with_slashes(status()),
             "lab runs and matches its file: 3 nodes, 4 addons, 1 route (--details lists them)\n"
             "1 control plane: 4Gi memory, 20Gi disk; 2 workers: 8Gi memory, 40Gi disk each\n"
@@ -35,14 +35,14 @@ TEST_F(StatusCommand, AHealthyClusterTakesThreeLines) {
   }
 }
 
-TEST_F(StatusCommand, SaysThatTheNetworkOfTheHostHasChanged) {
+TEST_F(StatusCommand, StatusReportsThatTheHostNetworkHasChanged) {
   EXPECT_FALSE(contains(status(" --details"), "network has changed"));
   expect(0, "world w.json readdress");
   EXPECT_TRUE(status().starts_with("The host's network has changed, so the nodes have new addresses."));
   EXPECT_TRUE(contains(status(), "\n  tbx apply cluster.yaml --sim w.json\n"));
 }
 
-TEST_F(StatusCommand, ShowsEverythingIfSomethingIsNotWell) {
+TEST_F(StatusCommand, StatusListsAPoweredOffNodeWithoutTheDetailsOption) {
   expect(0, "world w.json power-off lab-worker-01");
   EXPECT_TRUE(contains(status(), "  lab-worker-01  off "));
 }
@@ -69,7 +69,7 @@ std::string first_text_of(const std::string& line) {
   return terminal.str();
 }
 
-TEST_F(StatusCommand, WatchOptionRefreshesInPlaceAndNeedsATerminal) {
+TEST_F(StatusCommand, StatusWatchNeedsATerminalAndListsOnlyUnhealthyNodes) {
   EXPECT_TRUE(
       contains(expect(1, "status --sim w.json --watch").err, "--watch refreshes the screen, so it needs a terminal"));
   EXPECT_TRUE(contains(expect(1, "status --watch --format json").err, "--watch and --format json can't be combined"));
@@ -86,7 +86,7 @@ TEST_F(StatusCommand, WatchOptionRefreshesInPlaceAndNeedsATerminal) {
   EXPECT_TRUE(contains(ill, "\n  tbx plan cluster.yaml --sim w.json"));
 }
 
-TEST(RenewedText, NewTextOverwritesThePreviousText) {
+TEST(RenewedText, ATerminalRefreshOverwritesThePreviousTextAndFitsTheWindow) {
   const std::string begin = "\x1b[?7l", line = "\x1b[K\n", end = "\x1b[J\x1b[?7h";
   RenewedText text;
   EXPECT_EQ(text.next("a\nb\n", 24), begin + "a" + line + "b" + line + end);

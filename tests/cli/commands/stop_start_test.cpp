@@ -78,7 +78,7 @@ TEST_F(StopStart, ApplyRefusesAStoppedCluster) {
   EXPECT_EQ(stop().out, is_asleep);
 }
 
-TEST_F(StopStart, StartDoesNotApplyEditsOfTheFile) {
+TEST_F(StopStart, StartDoesNotApplyClusterFileEdits) {
   stop();
   write("cluster.yaml", replaced(lab, "count: 2", "count: 3"));
   const std::string morning = start().out;

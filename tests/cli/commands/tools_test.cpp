@@ -62,7 +62,7 @@ class Tools : public CommandTest {
   std::optional<EnvironmentVariable> path_;
 };
 
-TEST_F(Tools, ListsNeededToolsAndDownloadsNoneWithoutInstall) {
+TEST_F(Tools, ToolsListsNeededVersionsAndDownloadsNothingWithoutInstall) {
   add_to_path("talosctl", "v1.12.6");
   add_to_path("helm", "v3.18.0");
   const CommandResult result = expect(1, "tools cluster.yaml");
@@ -84,7 +84,7 @@ TEST_F(Tools, ListsNeededToolsAndDownloadsNoneWithoutInstall) {
   EXPECT_FALSE(exists("data"));
 }
 
-TEST_F(Tools, InstallFetchesWhatFitsAndTbxUsesItFromThenOn) {
+TEST_F(Tools, ToolsInstallDownloadsCompatibleVersionsAndTbxUsesThem) {
   const CommandResult result = expect(0, "tools cluster.yaml --install");
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6", "talosctl-1.13.12"}));
   EXPECT_TRUE(contains(result.out, (here_ / "data/tbx/tools/kubectl-1.36.6").string()));
@@ -95,14 +95,14 @@ TEST_F(Tools, InstallFetchesWhatFitsAndTbxUsesItFromThenOn) {
   EXPECT_EQ(publisher_.asked().size(), requests) << "nothing is left to be fetched";
 }
 
-TEST_F(Tools, InstallFetchesOnlyWhatDoesNotFit) {
+TEST_F(Tools, ToolsInstallSkipsToolsWithACompatibleVersionOnThePath) {
   add_to_path("kubectl", "v1.37.0");
   add_to_path("helm", "v3.21.4");
   expect(0, "tools cluster.yaml --install");
   EXPECT_EQ(own_files(), Lines{"talosctl-1.13.12"});
 }
 
-TEST_F(Tools, TheExactTalosctlIsDownloadedOnlyIfItIsMissing) {
+TEST_F(Tools, AnExactTalosctlVersionIsDownloadedOnlyIfItIsMissing) {
   LocalTools tools;
   add_to_path("talosctl", "v1.13.5");
   EXPECT_EQ(exact_talosctl(tools, "v1.13.5", {}).value(), here_ / "bin/talosctl");
@@ -113,7 +113,7 @@ TEST_F(Tools, TheExactTalosctlIsDownloadedOnlyIfItIsMissing) {
   EXPECT_EQ(publisher_.asked().size(), requests);
 }
 
-TEST_F(Tools, SeveralReleasesOfAToolAreInstalledSideBySide) {
+TEST_F(Tools, SeveralVersionsOfAToolAreInstalledSideBySide) {
   expect(0, "tools cluster.yaml --install");
   publisher_.publish("talosctl", "v1.11.6");
   write("old.yaml",
@@ -125,7 +125,7 @@ TEST_F(Tools, SeveralReleasesOfAToolAreInstalledSideBySide) {
   EXPECT_TRUE(contains(expect(0, "tools cluster.yaml").out, "talosctl-1.13.12"));
 }
 
-TEST_F(Tools, ADownloadThatBreaksOffGoesOnWhereItStopped) {
+TEST_F(Tools, ToolsInstallResumesAnInterruptedDownload) {
   publisher_.breaks_off_after = 400;
   add_to_path("kubectl", "v1.36.6");
   add_to_path("helm", "v4.1.4");
@@ -134,7 +134,7 @@ TEST_F(Tools, ADownloadThatBreaksOffGoesOnWhereItStopped) {
   EXPECT_EQ(publisher_.asked(), (Lines{talos + "sha256sum.txt", file, file + " from 400", file + " from 800"}));
 }
 
-TEST_F(Tools, ThePartialDownloadOfAKilledTbxIsResumed) {
+TEST_F(Tools, ToolsInstallResumesThePartialDownloadOfAKilledProcess) {
   const std::string whole = publisher_.files[published("talosctl-")];
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", whole.substr(0, 20));
@@ -144,7 +144,7 @@ TEST_F(Tools, ThePartialDownloadOfAKilledTbxIsResumed) {
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6", "talosctl-1.13.12"}));
 }
 
-TEST_F(Tools, APartialDownloadWithWrongBytesIsDiscarded) {
+TEST_F(Tools, ToolsInstallDiscardsACorruptPartialDownload) {
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", std::string(20, '?'));
   write("data/tbx/tools/kubectl-1.36.6.part-999999999", std::string(5000, '?'));
@@ -152,27 +152,27 @@ TEST_F(Tools, APartialDownloadWithWrongBytesIsDiscarded) {
   EXPECT_EQ(read("data/tbx/tools/kubectl-1.36.6"), program_text("kubectl", "v1.36.6"));
 }
 
-TEST_F(Tools, ADownloadRestartsIfTheServerCannotResume) {
+TEST_F(Tools, ToolsInstallRestartsADownloadIfTheServerCannotResume) {
   publisher_.knows_ranges = false;
   fs::create_directories("data/tbx/tools");
   write("data/tbx/tools/talosctl-1.13.12.part-999999999", publisher_.files[published("talosctl-")].substr(0, 20));
   expect(0, "tools cluster.yaml --install");
 }
 
-TEST_F(Tools, ADownloadWithAWrongChecksumIsNotKept) {
+TEST_F(Tools, ToolsInstallDiscardsADownloadWithAWrongChecksum) {
   publisher_.files[published("talosctl-")] += "echo something else";
   const CommandResult result = expect(1, "tools cluster.yaml --install");
   EXPECT_TRUE(contains(result.err, "is damaged, or was changed on the way: its SHA-256 is not "));
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6"}));
 }
 
-TEST_F(Tools, AMissingReleaseOfAToolIsReported) {
+TEST_F(Tools, ToolsInstallReportsAVersionThatIsNotPublished) {
   publisher_.files.erase(talos + "sha256sum.txt");
   EXPECT_TRUE(contains(expect(1, "tools cluster.yaml --install").err,
                        "/sha256sum.txt can't be fetched: The requested URL returned error: 404"));
 }
 
-TEST_F(Tools, AToolNamedByAVariableTakesPrecedence) {
+TEST_F(Tools, ToolsInstallDoesNotReplaceATalosctlSetByEnvironmentVariable) {
   add_to_path("old-talosctl", "v1.12.6");
   write("bin/old-talosctl", program_text("talosctl", "v1.12.6"));
   const EnvironmentVariable named("TBX_TALOSCTL", (here_ / "bin/old-talosctl").string());
@@ -181,14 +181,14 @@ TEST_F(Tools, AToolNamedByAVariableTakesPrecedence) {
   EXPECT_EQ(own_files(), (Lines{"helm-4.1.4", "kubectl-1.36.6"}));
 }
 
-TEST_F(Tools, AToolThatDoesNotRunIsDownloadedAgain) {
+TEST_F(Tools, ToolsInstallReplacesAToolThatDoesNotRun) {
   expect(0, "tools cluster.yaml --install");
   write("data/tbx/tools/kubectl-1.36.6", "half a program");
   EXPECT_TRUE(contains(expect(1, "tools cluster.yaml").out, "kubectl   1.35 to 1.37   -          does not run"));
   expect(0, "tools cluster.yaml --install");
 }
 
-TEST_F(Tools, TheRunningTalosDecidesWhichTalosctlIsNeeded) {
+TEST_F(Tools, TheRunningTalosVersionDecidesWhichTalosctlIsNeeded) {
   write("open.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {}\n");
   write("older.yaml", replaced(replaced(read("cluster.yaml"), "v1.13.12", "v1.11.6"), "v1.36.6", "v1.34.12"));
   expect(0, "apply older.yaml --sim world.json --yes");
@@ -197,7 +197,7 @@ TEST_F(Tools, TheRunningTalosDecidesWhichTalosctlIsNeeded) {
       << "an upgrade over two minor releases begins with the first";
 }
 
-TEST_F(Tools, TheJsonOfToolsHasEachVerdictAndMatchesItsSchema) {
+TEST_F(Tools, ToolsJsonReportsCompatibilityAndMatchesItsSchema) {
   add_to_path("talosctl", "v1.15.0");
   const auto document = nlohmann::json::parse(expect(1, "tools cluster.yaml --format json").out);
   EXPECT_EQ(schema_violations(document, "tools"), Lines{});

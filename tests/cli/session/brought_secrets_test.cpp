@@ -40,7 +40,7 @@ class BroughtSecrets : public CommandTest {
   const std::string file_ = "clusters/home-lab.secrets.sops.yaml";
 };
 
-TEST_F(BroughtSecrets, SecretsFromAVariableAreCopiedAndNeverShown) {
+TEST_F(BroughtSecrets, SecretsFromAnEnvironmentVariableAreStoredAndNeverPrinted) {
   const EnvironmentVariable variable("TBX_SECRETS_HOME_LAB", secrets_of_talosctl());
   const EnvironmentVariable log("TBX_LOG", "calls.log");
   const CommandResult result = expect(4, "status clusters/cluster.yaml");
@@ -105,7 +105,7 @@ TEST_F(BroughtSecrets, SecretsOfAnotherClusterDoNotReplaceExistingOnes) {
   EXPECT_NE(read(place_), secrets_of_talosctl());
 }
 
-TEST_F(BroughtSecrets, ARehearsalIgnoresTheRealSecrets) {
+TEST_F(BroughtSecrets, ASimulatedApplyIgnoresTheRealClusterSecrets) {
   const EnvironmentVariable variable("TBX_SECRETS_HOME_LAB", secrets_of_talosctl());
   expect(0, "apply clusters/cluster.yaml --yes --sim w.json");
   EXPECT_NE(read("w.json.out/home-lab/secrets.yaml"), secrets_of_talosctl());
@@ -129,7 +129,7 @@ class NamedFolder : public BroughtSecrets {
   const std::string keys_ = fs::absolute("keys").string();
 };
 
-TEST_F(NamedFolder, TbxOutReplacesTheFolderBesideTheClusterFile) {
+TEST_F(NamedFolder, TheTbxOutVariableOverridesTheDefaultOutputFolder) {
   const EnvironmentVariable folder("TBX_OUT", keys_);
   expect(4, "status clusters/cluster.yaml");
   EXPECT_TRUE(exists("keys/home-lab/secrets.yaml"));
@@ -139,7 +139,7 @@ TEST_F(NamedFolder, TbxOutReplacesTheFolderBesideTheClusterFile) {
   EXPECT_FALSE(exists("keys/home-lab"));
 }
 
-TEST_F(NamedFolder, TbxOutHasToBeAnAbsolutePath) {
+TEST_F(NamedFolder, TheTbxOutVariableMustBeAnAbsolutePath) {
   for (const std::string path : {"keys", "~/keys", "$HOME/keys", "../keys", "."}) {
     const EnvironmentVariable folder("TBX_OUT", path);
     EXPECT_TRUE(contains(expect(1, "status clusters/cluster.yaml").err, "and has to be the full path of a folder"));
@@ -147,7 +147,7 @@ TEST_F(NamedFolder, TbxOutHasToBeAnAbsolutePath) {
   EXPECT_FALSE(exists("keys"));
 }
 
-TEST_F(NamedFolder, TbxOutWarnsAboutFilesLeftInTheOldFolder) {
+TEST_F(NamedFolder, SettingTbxOutWarnsOfFilesLeftInTheDefaultOutputFolder) {
   expect(4, "status clusters/cluster.yaml");
   const EnvironmentVariable folder("TBX_OUT", keys_);
   const EnvironmentVariable none("TBX_SECRETS_HOME_LAB", "");
@@ -156,7 +156,7 @@ TEST_F(NamedFolder, TbxOutWarnsAboutFilesLeftInTheOldFolder) {
                "the files of cluster home-lab are in clusters/_out/home-lab: move clusters/_out/home-lab into "));
 }
 
-TEST_F(NamedFolder, TbxOutRefusesTheFolderOfAnotherClusterWithTheSameName) {
+TEST_F(NamedFolder, TwoClustersWithTheSameNameCannotShareATbxOutFolder) {
   const EnvironmentVariable folder("TBX_OUT", keys_);
   expect(4, "status clusters/cluster.yaml");
   write("keys/home-lab.made-for", "clusters/cluster.yaml");

@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 
 class ClusterFolder : public CommandTest {};
 
-TEST_F(ClusterFolder, TheClusterFolderIsNamedFromTheWorkingFolder) {
+TEST_F(ClusterFolder, TheOutputFolderIsBesideTheClusterFileOrTheSimulationFile) {
   const std::string here = text_from_path(fs::current_path());
   for (const auto& [spec, world, folder] :
        std::vector<std::array<std::string, 3>>{{"cluster.yaml", "", "_out/lab"},
@@ -34,7 +34,7 @@ TEST_F(ClusterFolder, TheClusterFolderIsNamedFromTheWorkingFolder) {
   }
 }
 
-TEST_F(ClusterFolder, MessagesShowTheRealPathOfTheClusterFolder) {
+TEST_F(ClusterFolder, MessagesShowTheActualPathOfTheOutputFolder) {
   fs::create_directories("clusters/home");
   write("clusters/home/cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   for (const std::string world : {"w.json", "clusters/w.json", "my worlds/w.json"}) {
@@ -56,7 +56,7 @@ TEST_F(ClusterFolder, MessagesShowTheRealPathOfTheClusterFolder) {
   }
 }
 
-TEST(FolderAsSeen, TheRealFolderReplacesItsShortNameInTexts) {
+TEST(FolderAsSeen, TheDefaultOutputPathInAMessageIsReplacedByTheActualOne) {
   const auto seen = [](const std::string& text, const std::string& folder) {
     return with_slashes(with_folder_as_seen(text, "lab", folder));
   };
@@ -73,7 +73,7 @@ TEST(FolderAsSeen, TheRealFolderReplacesItsShortNameInTexts) {
   EXPECT_EQ(seen("gen -o _out/lab/secrets.yaml.", "my lab/_out/lab"), "gen -o 'my lab/_out/lab/secrets.yaml'.");
 }
 
-TEST_F(ClusterFolder, GitIgnoresTheClusterFolder) {
+TEST_F(ClusterFolder, TheOutputFolderGetsAGitignoreUnlessItHasOne) {
   for (const auto& [folder, ignoring] : std::map<std::string, std::string>{
            {"_out/lab", "_out/.gitignore"},
            {"clusters/home/_out/lab", "clusters/home/_out/.gitignore"},
@@ -91,7 +91,7 @@ TEST_F(ClusterFolder, GitIgnoresTheClusterFolder) {
   EXPECT_FALSE(exists("keys/.gitignore"));
 }
 
-TEST_F(ClusterFolder, TheNextCommandMakesGitIgnoreAnOlderClusterFolder) {
+TEST_F(ClusterFolder, StatusAddsAGitignoreToAnExistingOutputFolder) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", "/nowhere/powershell");
   write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\n");
   expect(4, "status cluster.yaml");

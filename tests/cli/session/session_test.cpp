@@ -31,7 +31,7 @@ struct LongSession : CommandTest {
   Streams streams{.in = in, .out = out, .err = err};
 };
 
-TEST_F(LongSession, ASessionReloadsEachValidVersionOfItsFile) {
+TEST_F(LongSession, ASessionReloadsAnEditedClusterFileOnlyIfItIsValid) {
   struct Row {
     std::string what;
     std::string name = "lab";
@@ -65,7 +65,7 @@ TEST_F(LongSession, ASessionReloadsEachValidVersionOfItsFile) {
   }
 }
 
-TEST_F(LongSession, ASessionLeavesNoSecretOrLogToTheNextOne) {
+TEST_F(LongSession, SecretsAndLogsDoNotLeakFromOneSessionToTheNext) {
   const EnvironmentVariable token("TOKEN", "a-secret-of-the-first");
   const auto is_hidden = [] { return kept_secrets().texts.contains("a-secret-of-the-first"); };
   write_spec("first", "addons: [{name: app, chart: ./app, namespace: app, values: {plainName: !env TOKEN}}]");

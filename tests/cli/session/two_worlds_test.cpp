@@ -98,13 +98,13 @@ bool has_world_option(const std::string& line) {
   return command != nullptr && std::ranges::count(command->options, "--sim", &OptionInfo::name) > 0;
 }
 
-TEST(EveryCommand, EveryCommandIsTestedBesideRealFiles) {
+TEST(EveryCommand, TheSimulationIsolationTestsCoverEveryCommand) {
   std::set<std::string> tried;
   for (const Call& call : every_command) tried.insert(call.line.substr(0, call.line.find(' ')));
   for (const CommandInfo& command : all_commands()) EXPECT_TRUE(tried.contains(std::string(command.name)));
 }
 
-TEST_F(TwoWorlds, NoCommandOfARehearsalChangesOneByteOfTheRealCluster) {
+TEST_F(TwoWorlds, NoSimulatedCommandChangesTheFilesOfTheRealCluster) {
   put_real_files_into("_out/lab");
   const EnvironmentVariable no_tools("PATH", "/nowhere");
   const auto before = real_files();
@@ -155,7 +155,7 @@ TEST_F(TwoWorlds, ARealCommandMovesSimulatedFilesOutOfTheRealFolder) {
   EXPECT_EQ(expect(4, "plan cluster.yaml").err.find("rehearsal left"), std::string::npos) << "said once";
 }
 
-TEST_F(TwoWorlds, ARehearsalThatAnEarlierTbxBeganGoesOn) {
+TEST_F(TwoWorlds, ASimulationStoredInTheOldOutputFolderStillWorks) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", "/nowhere/powershell");
   expect(0, "apply cluster.yaml --yes --sim w.json");
   for (const bool was_moved_aside : {false, true}) {
@@ -171,14 +171,14 @@ TEST_F(TwoWorlds, ARehearsalThatAnEarlierTbxBeganGoesOn) {
   }
 }
 
-TEST_F(TwoWorlds, ANewRehearsalTakesNothingOfTheRealCluster) {
+TEST_F(TwoWorlds, ANewSimulationDoesNotReuseTheRealClusterSecrets) {
   put_real_files_into("_out/lab");
   expect(0, "apply cluster.yaml --yes --sim w.json");
   EXPECT_NE(read("w.json.out/lab/secrets.yaml"), read("_out/lab/secrets.yaml"));
   EXPECT_EQ(read("w.json.out/.gitignore"), "*\n");
 }
 
-TEST_F(TwoWorlds, TwoFoldersWithAClusterOfOneNameKeepTheirFilesApartInOneWorld) {
+TEST_F(TwoWorlds, SimulatedClustersWithTheSameNameGetSeparateOutputFolders) {
   for (const std::string folder : {"one", "two"}) {
     fs::create_directory(folder);
     write(folder + "/cluster.yaml", read("cluster.yaml"));
@@ -190,7 +190,7 @@ TEST_F(TwoWorlds, TwoFoldersWithAClusterOfOneNameKeepTheirFilesApartInOneWorld) 
   expect(0, "plan three/cluster.yaml --sim w.json --detailed-exitcode");
 }
 
-TEST_F(TwoWorlds, TbxSimNamesAWorldAndEachCommandSaysSo) {
+TEST_F(TwoWorlds, TheTbxSimVariableSelectsASimulationAndCommandsSaySo) {
   const EnvironmentVariable world("TBX_SIM", "w.json");
   const std::string line = "Rehearsing in w.json (TBX_SIM): no real cluster is touched.\n";
   EXPECT_EQ(expect(0, "apply cluster.yaml --yes").err.find(line), 0U);

@@ -24,19 +24,19 @@ std::string talosctl_for(const std::string& talos, const std::vector<std::string
   return range_text(tool.fitting) + ": " + format_version(tool.best);
 }
 
-TEST(NeededTools, TalosctlHasTheClustersMinorReleaseOrTheNext) {
+TEST(NeededTools, TalosctlMustMatchTheClustersMinorVersionOrTheNext) {
   EXPECT_EQ(talosctl_for("v1.13.9"), "1.13 or 1.14: v1.13.9");
   EXPECT_EQ(talosctl_for("v1.13.9", {"v1.13.9", "v1.13.9"}), "1.13 or 1.14: v1.13.9");
 }
 
-TEST(NeededTools, AnUpgradeNeedsATalosctlThatReachesItsNextStep) {
+TEST(NeededTools, AnUpgradeNeedsTheTalosctlOfTheNextMinorVersion) {
   EXPECT_EQ(talosctl_for("v1.13.9", {"v1.12.6"}), "1.13: v1.13.9");
   EXPECT_EQ(talosctl_for("v1.14.2", {"v1.12.6"}), "1.13: " + latest_talos_patch(13));
   EXPECT_EQ(talosctl_for("v1.14.2", {"v1.13.1", "v1.12.6"}), "1.13: " + latest_talos_patch(13));
   EXPECT_EQ(talosctl_for("v1.14.2", {"v1.13.1", "v1.13.1"}), "1.14: v1.14.2");
 }
 
-TEST(NeededTools, KubectlIsWithinOneMinorReleaseOfKubernetes) {
+TEST(NeededTools, KubectlMustBeWithinOneMinorVersionOfKubernetes) {
   const NeededTool named = needed_tools(cluster("v1.13.12", "v1.35.1")).at(1);
   EXPECT_EQ(range_text(named.fitting), "1.34 to 1.36");
   EXPECT_EQ(format_version(named.best), "v1.35.1");
@@ -44,7 +44,7 @@ TEST(NeededTools, KubectlIsWithinOneMinorReleaseOfKubernetes) {
   EXPECT_EQ(format_version(open.best), default_kubernetes_version("v1.13.12")) << "what a new cluster gets";
 }
 
-TEST(NeededTools, TheBestHelmIsTheReleaseThatTheLabRuns) {
+TEST(NeededTools, TheRecommendedHelmVersionIsTheOneThatTheTestLabUses) {
   const NeededTool helm = needed_tools(cluster("v1.13.12")).at(2);
   EXPECT_EQ(range_text(helm.fitting), "3.18 or newer");
   std::ifstream stream(test::source_root() + "/scripts/lab_tools.sh");

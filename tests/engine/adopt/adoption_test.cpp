@@ -82,7 +82,7 @@ struct Found {
   }
 };
 
-TEST(Adoption, GeneratedFileDescribesTheRunningCluster) {
+TEST(Adoption, AdoptGeneratesAClusterFileThatDescribesTheRunningCluster) {
   Found found;
   EXPECT_EQ(file_of(found.cluster),
             "apiVersion: tbx/v1\n"
@@ -150,7 +150,7 @@ std::vector<Difference> differences() {
   };
 }
 
-TEST(Adoption, FirstPlanRestartsNothingAndRemovesNothing) {
+TEST(Adoption, TheFirstPlanAfterAdoptionRestartsAndRemovesNothing) {
   for (const Difference& row : differences()) {
     Found found;
     row.change(found);
@@ -166,14 +166,14 @@ TEST(Adoption, FirstPlanRestartsNothingAndRemovesNothing) {
   }
 }
 
-TEST(Adoption, LeavesAPlanThatRestartsANodeToTheFirstApply) {
+TEST(Adoption, AdoptLeavesChangesThatRestartANodeToTheFirstApply) {
   Found found;
   EXPECT_TRUE(is_part_of_adoption(adoption_of(found.cluster, found.host).first_plan.value()));
   found.host.machines[1].unfit_settings = {MachineSetting::dynamic_memory};
   EXPECT_FALSE(is_part_of_adoption(adoption_of(found.cluster, found.host).first_plan.value()));
 }
 
-TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
+TEST(Adoption, AdoptWritesSettingsThatNodesShareAsPatches) {
   const std::string mirror = R"({"machine": {"registries": {"mirrors": {"docker.io": {"endpoints": ["http://m"]}}}}})";
   Found found;
   found.patch({0}, {mirror, R"({"cluster": {"allowSchedulingOnControlPlanes": true}})",
@@ -204,14 +204,14 @@ TEST(Adoption, WritesSettingsThatNodesShareAsPatches) {
 )");
 }
 
-TEST(Adoption, KeepsASettingThatOverridesADefaultOfTbx) {
+TEST(Adoption, AdoptKeepsASettingThatOverridesATbxDefault) {
   Found found;
   found.patch({0, 1, 2}, {R"({"machine": {"time": {"bootTimeout": "5m0s"}}})"});
   const Adoption adoption = adoption_of(found.cluster, found.host);
   EXPECT_TRUE(adoption.file.ends_with("    - machine: {time: {bootTimeout: \"5m0s\"}}\n")) << adoption.file;
 }
 
-TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
+TEST(Adoption, AdoptIsBlockedBySettingsThatMayHoldASecretAndDoesNotWriteThem) {
   for (const char* patch : {
            R"({"machine": {"registries": {"config": {"r.io": {"auth": {"username": "ann", "password": "hush"}}}}}})",
            R"({"machine": {"files": [{"path": "/var/key", "op": "create", "content": "hush"}]}})",
@@ -228,7 +228,7 @@ TEST(Adoption, WritesNoSettingThatMayHoldASecretAndRefusesToLoseIt) {
   }
 }
 
-TEST(Adoption, ASettingOfOneNodeIsNotCopiedToItsPool) {
+TEST(Adoption, AdoptIsBlockedByASettingThatOnlyOneNodeOfAPoolHas) {
   Found found;
   found.patch({1}, {R"({"machine": {"nodeLabels": {"fast": "yes"}}})"});
   const Adoption adoption = adoption_of(found.cluster, found.host);
@@ -237,7 +237,7 @@ TEST(Adoption, ASettingOfOneNodeIsNotCopiedToItsPool) {
   EXPECT_NE(adoption.obstacles[0].reason.find("machine.nodeLabels.fast of lab-worker-01. "), std::string::npos);
 }
 
-TEST(Adoption, NodesKeepTheNumberInTheirVmNameOrGetAFreeOne) {
+TEST(Adoption, AdoptedNodesKeepTheNumberInTheirVmNameOrGetAFreeOne) {
   const std::vector<std::pair<std::vector<std::string>, std::vector<std::string>>> rows{
       {{"lab-worker-01", "lab-worker-04"}, {"lab-worker-01", "lab-worker-04"}},
       {{"k8s-worker-a", "K8S Worker B"}, {"lab-worker-01", "lab-worker-02"}},
@@ -313,7 +313,7 @@ std::vector<Obstacle> obstacles_with_ways_out() {
   };
 }
 
-TEST(Adoption, EachObstacleSaysHowToRemoveIt) {
+TEST(Adoption, EachObstacleToAdoptionComesWithAdviceOnRemovingIt) {
   for (const Obstacle& row : obstacles_with_ways_out()) {
     Found found;
     row.change(found);
@@ -347,7 +347,7 @@ TEST(Adoption, AnInterruptedAdoptionMarksOnlyTheRemainingVms) {
   EXPECT_EQ(make_release_plan(wanted, seen).actions.size(), 3U);
 }
 
-TEST(Adoption, UndoIsRefusedWhileTheClusterHasAVmThatTbxMade) {
+TEST(Adoption, AdoptUndoIsRefusedWhileTheClusterHasAVmThatTbxMade) {
   Found found;
   const ClusterSpec wanted = file_for(found.cluster);
   Observed seen;

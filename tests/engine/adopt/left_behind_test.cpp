@@ -60,7 +60,7 @@ std::vector<Row> rows() {
   };
 }
 
-TEST(LeftBehindByScripts, ReportsOnlyLeftoversThatNobodyNeeds) {
+TEST(LeftBehindByScripts, AdoptReportsOnlyScriptLeftoversThatAreNoLongerInUse) {
   for (const Row& row : rows()) {
     ScriptCluster world;
     world.happen(row.happened);
@@ -73,7 +73,7 @@ TEST(LeftBehindByScripts, ReportsOnlyLeftoversThatNobodyNeeds) {
   }
 }
 
-TEST(LeftBehindByScripts, ReportsAHostsLineOnceTheSwitchHasMoved) {
+TEST(LeftBehindByScripts, AdoptReportsAHostsFileEntryAsStaleAfterTheSwitchSubnetChanges) {
   ScriptCluster world;
   const ScriptHosts lines = world.found.traces.hosts.at(0);
   const auto count = [&] {

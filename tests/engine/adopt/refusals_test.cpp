@@ -151,7 +151,7 @@ void expect_way_out(const Row& row) {
   EXPECT_EQ(told(world, world.clusters().front(), world.host), "") << row.found;
 }
 
-TEST(RefusedAdoptions, FollowingTheAdviceRemovesEachObstacle) {
+TEST(RefusedAdoptions, FollowingTheAdviceRemovesEachObstacleToAdoption) {
   for (const Row& row : about_machines()) expect_way_out(row);
   for (const Row& row : about_etcd()) expect_way_out(row);
   for (const Row& row : about_clusters()) expect_way_out(row);

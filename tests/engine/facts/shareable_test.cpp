@@ -23,7 +23,7 @@ Machine machine_of(const std::string& name, const std::string& cluster) {
   return machine;
 }
 
-TEST(Shareable, SharedFactsHideForeignVmsExceptWhatAPlanNeeds) {
+TEST(Shareable, ASharedSnapshotRedactsForeignVmsExceptWhatAPlanNeeds) {
   const ClusterSpec wanted = test::small_cluster(1, 2);
   Observed found = test::converged_world(wanted);
   test::lose_machine(found, "demo-worker-02", false);

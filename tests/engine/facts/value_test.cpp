@@ -6,7 +6,7 @@
 namespace tbx {
 namespace {
 
-TEST(Value, JsonSurvivesARoundTripToTheByte) {
+TEST(Value, AFieldValueSurvivesAJsonRoundTripByteForByte) {
   struct Row {
     const char* json;
     Value value;
@@ -29,7 +29,7 @@ TEST(Value, JsonSurvivesARoundTripToTheByte) {
   }
 }
 
-TEST(Value, FormatsValuesAsPeopleWriteThem) {
+TEST(Value, FieldValuesAreFormattedAsReadableText) {
   EXPECT_EQ(value_text(Unset{}), "(none)");
   EXPECT_EQ(value_text(Existence::absent), "absent");
   EXPECT_EQ(value_text("off"), "off");
@@ -39,14 +39,14 @@ TEST(Value, FormatsValuesAsPeopleWriteThem) {
   EXPECT_EQ(value_text(JsonText{"[1,2]"}), "[1,2]");
 }
 
-TEST(Value, ASizePutsItsUnitIntoTheJsonFieldName) {
+TEST(Value, TheJsonFieldNameOfASizeIncludesItsUnit) {
   EXPECT_EQ(json_of(in_mebibytes(4096)), "4096");
   EXPECT_EQ(json_field("memory", in_mebibytes(2048), in_mebibytes(4096)), "memoryMiB");
   EXPECT_EQ(json_field("disk", Unset{}, in_gibibytes(20)), "diskGiB");
   EXPECT_EQ(json_field("cpus", 2, 4), "cpus");
 }
 
-TEST(Value, AnAbsentThingDiffersFromTheTextAbsent) {
+TEST(Value, AnAbsentValueDiffersFromTheStringAbsent) {
   EXPECT_EQ(json_of(Existence::absent), "\"absent\"");
   EXPECT_TRUE(is_absent(Existence::absent));
   EXPECT_FALSE(is_absent("absent"));

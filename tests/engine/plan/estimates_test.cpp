@@ -14,7 +14,7 @@ namespace {
 using test::plan_of;
 using Seconds = std::vector<double>;
 
-TEST(Estimates, TheWaitForAReleaseCountsFromTheStartOfItsPods) {
+TEST(Estimates, TheEstimatedWaitForAHelmReleaseCountsFromTheFirstReadyNode) {
   // The pods start with the first Ready node, after 30 s; the pool and the last node only have to be there by the end.
   const Plan plan =
       plan_of({AwaitNode{"a"}, InstallRelease{"traefik"}, AwaitTalos{"b"}, AwaitNode{"b"}, AwaitRelease{"traefik"}},
@@ -22,7 +22,7 @@ TEST(Estimates, TheWaitForAReleaseCountsFromTheStartOfItsPods) {
   EXPECT_EQ(estimated_seconds(plan), (Seconds{30, 10, 75, 30, 5}));
 }
 
-TEST(Estimates, AWaitRightAfterTheInstallGetsItsFullEstimate) {
+TEST(Estimates, AWaitRightAfterAHelmInstallGetsItsFullTimeEstimate) {
   const Plan plan = plan_of({InstallRelease{"traefik"}, AwaitRelease{"traefik"}}, {{0, 1}});
   EXPECT_EQ(estimated_seconds(plan), (Seconds{10, 60}));
 }
@@ -58,7 +58,7 @@ TEST(Estimates, ExamplePlansAreShortAndScheduledNearTheLowerBound) {
   }
 }
 
-TEST(Estimates, EstimatesTheDownloadSizeWithAndWithoutFetchedImages) {
+TEST(Estimates, APlanEstimatesItsDownloadSizeWithAndWithoutFetchedImages) {
   const ClusterSpec spec = example("sandbox");
   EXPECT_NEAR(megabytes_to_come(make_plan(spec, test::empty_host())), 1750, 100);
   EXPECT_EQ(megabytes_to_come(make_plan(spec, host_with_images(spec))), 0);

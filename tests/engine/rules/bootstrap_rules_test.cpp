@@ -38,17 +38,17 @@ Observed while_the_second_says_nothing() {
   return found;
 }
 
-TEST(EtcdPhase, EtcdWasNeverBootstrappedIfNoControlPlaneHasData) {
+TEST(EtcdPhase, EtcdCountsAsNeverBootstrappedIfNoControlPlaneHasData) {
   EXPECT_EQ(phase_of(before_the_bootstrap()), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, ASilentWorkerDoesNotAffectTheEtcdPhase) {
+TEST(EtcdPhase, AnUnreachableWorkerDoesNotAffectTheEtcdBootstrapState) {
   Observed found = before_the_bootstrap();
   found.talos["demo-worker-01"] = {};
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, CountsADiskOfAControlPlaneThatTheFileDoesNotName) {
+TEST(EtcdPhase, TheDiskOfAnUnlistedControlPlaneMakesTheEtcdStateUnknown) {
   Observed found = before_the_bootstrap();
   Disk disk = disk_named(found, second);
   disk.node = disk.mark.node = "demo-cp-04";
@@ -56,7 +56,7 @@ TEST(EtcdPhase, CountsADiskOfAControlPlaneThatTheFileDoesNotName) {
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown);
 }
 
-TEST(EtcdPhase, ThePhaseIsUnknownWhileABootedControlPlaneIsSilent) {
+TEST(EtcdPhase, TheEtcdStateIsUnknownWhileABootedControlPlaneIsUnreachable) {
   Observed found = while_the_second_says_nothing();
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown);
   disk_named(found, second).was_booted = false;
@@ -69,7 +69,7 @@ TEST(EtcdPhase, AForeignDiskDoesNotCountAsEtcdData) {
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, KnowsThatAMachineWithoutAConfigHasNoData) {
+TEST(EtcdPhase, AControlPlaneInMaintenanceModeCountsAsHavingNoEtcdData) {
   Observed found = while_the_second_says_nothing();
   TalosNode& talos = found.talos[second];
   talos.presence = Presence::present;
@@ -87,7 +87,7 @@ TEST(EtcdPhase, KnowsThatAMachineWithoutAConfigHasNoData) {
   EXPECT_EQ(phase_of(found), EtcdPhase::never_bootstrapped);
 }
 
-TEST(EtcdPhase, EtcdIsAsleepIfAMarkedControlPlaneIsOff) {
+TEST(EtcdPhase, EtcdCountsAsStoppedIfAControlPlaneMarkedAsBootstrappingIsOff) {
   for (const bool on_disk : {true, false}) {
     Observed found = while_the_second_says_nothing();
     Mark& mark = on_disk ? disk_named(found, second).mark : machine_named(found, second).mark;
@@ -101,7 +101,7 @@ TEST(EtcdPhase, EtcdIsAsleepIfAMarkedControlPlaneIsOff) {
   EXPECT_EQ(phase_of(found), EtcdPhase::unknown) << "nothing speaks of data on the disk that is left";
 }
 
-TEST(Bootstrap, OneMarkOnAMachineOrADiskRecordsTheBootstrap) {
+TEST(Bootstrap, OneMarkOnAVmOrADiskShowsThatEtcdWasBootstrapped) {
   const ClusterSpec wanted = test::small_cluster(3, 1);
   Observed on_machine = before_the_bootstrap();
   machine_named(on_machine, second).mark.bootstrap = BootstrapMark::bootstrapped;
@@ -119,7 +119,7 @@ std::string rule_on_bootstrap(const Observed& found, const char* node) {
   return verdict ? verdict->rule : "";
 }
 
-TEST(Bootstrap, OnlyTheFirstControlPlaneMayBootstrapWhateverItReports) {
+TEST(Bootstrap, OnlyTheFirstControlPlaneMayBootstrapEtcd) {
   Observed found = before_the_bootstrap();
   EXPECT_EQ(rule_on_bootstrap(found, first), "");
   EXPECT_EQ(rule_on_bootstrap(found, second), "bootstrap-once");
@@ -129,7 +129,7 @@ TEST(Bootstrap, OnlyTheFirstControlPlaneMayBootstrapWhateverItReports) {
   EXPECT_EQ(rule_on_bootstrap(found, first), "");
 }
 
-TEST(Bootstrap, NoBootstrapUntilTheOtherControlPlanesReportNoData) {
+TEST(Bootstrap, EtcdIsNotBootstrappedUntilTheOtherControlPlanesReportNoData) {
   Observed found = while_the_second_says_nothing();
   EXPECT_EQ(rule_on_bootstrap(found, first), "unknown-is-not-absent");
   found = before_the_bootstrap();
@@ -137,7 +137,7 @@ TEST(Bootstrap, NoBootstrapUntilTheOtherControlPlanesReportNoData) {
   EXPECT_EQ(rule_on_bootstrap(found, first), "bootstrap-once");
 }
 
-TEST(Bootstrap, AnInterruptedBootstrapResumesOnTheMarkedNode) {
+TEST(Bootstrap, AnInterruptedEtcdBootstrapResumesOnTheSameNode) {
   Observed found = before_the_bootstrap();
   machine_named(found, second).mark.bootstrap = BootstrapMark::bootstrapping;
   EXPECT_EQ(rule_on_bootstrap(found, second), "");

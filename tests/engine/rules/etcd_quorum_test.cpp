@@ -24,7 +24,7 @@ EtcdState etcd_of(std::string_view members) {
 
 std::string text_of(const QuorumAnswer& answer) { return (answer.allows ? "yes, " : "no, ") + answer.why; }
 
-TEST(EtcdQuorum, AQuorumIsMoreThanHalfOfTheVoters) {
+TEST(EtcdQuorum, EtcdQuorumIsMoreThanHalfOfTheVotingMembers) {
   for (const auto& [voters, quorum, tolerated] :
        {std::tuple{1, 1, 0}, std::tuple{2, 2, 0}, std::tuple{3, 2, 1}, std::tuple{4, 3, 1}, std::tuple{5, 3, 2}}) {
     EXPECT_EQ(quorum_of(voters), quorum) << voters;
@@ -36,11 +36,11 @@ TEST(EtcdQuorum, AQuorumIsMoreThanHalfOfTheVoters) {
   EXPECT_EQ(arithmetic(0, 1), "0 -> 1 member, tolerates 0 failures");
 }
 
-TEST(EtcdQuorum, LearnersDoNotCountAsVoters) {
+TEST(EtcdQuorum, EtcdLearnersDoNotCountAsVotingMembers) {
   EXPECT_EQ(count_voters(etcd_of("++-l")), (VoterCount{.voters = 3, .healthy = 2, .learners = 1}));
 }
 
-TEST(EtcdQuorum, TheMemberListIsIncompleteWithoutALeader) {
+TEST(EtcdQuorum, TheEtcdMemberListCountsAsIncompleteWithoutALeader) {
   EXPECT_TRUE(tells_of_all_members(etcd_of("++")));
   EXPECT_FALSE(tells_of_all_members(etcd_of("--")));
   EtcdState unread = etcd_of("++");
@@ -48,7 +48,7 @@ TEST(EtcdQuorum, TheMemberListIsIncompleteWithoutALeader) {
   EXPECT_FALSE(tells_of_all_members(unread));
 }
 
-TEST(EtcdQuorum, AMemberMayJoinOnlyIfAllAreHealthyAndNoneIsALearner) {
+TEST(EtcdQuorum, AnEtcdMemberMayJoinOnlyIfAllAreHealthyAndNoneIsALearner) {
   EXPECT_EQ(text_of(may_add(etcd_of("++"))),
             "yes, 2 -> 3 members, tolerates 1 failure: 2 of 2 members are healthy, none is a learner, and all have the "
             "same member list");
@@ -58,7 +58,7 @@ TEST(EtcdQuorum, AMemberMayJoinOnlyIfAllAreHealthyAndNoneIsALearner) {
       "no, only 2 of 3 etcd members are healthy, and a new member can join only when all are healthy; not healthy: c");
 }
 
-TEST(EtcdQuorum, NothingChangesWhileTheMembersCanNotBeReadOrDisagree) {
+TEST(EtcdQuorum, EtcdMembershipChangesNeedALeaderAndAReadableConsistentMemberList) {
   EtcdState unread = etcd_of("+++");
   unread.presence = Presence::unknown;
   EtcdState divided = etcd_of("+++");
@@ -75,7 +75,7 @@ TEST(EtcdQuorum, NothingChangesWhileTheMembersCanNotBeReadOrDisagree) {
   }
 }
 
-TEST(EtcdQuorum, AMemberMayLeaveIfTheRestKeepAQuorum) {
+TEST(EtcdQuorum, AnEtcdMemberMayLeaveOnlyIfTheRestKeepQuorum) {
   EXPECT_EQ(text_of(may_remove(etcd_of("+++"), "id-a")),
             "yes, 3 -> 2 members, tolerates 0 failures: 2 of the 2 members that stay are healthy, and 2 are needed");
   EXPECT_EQ(text_of(may_remove(etcd_of("++"), "b")),
@@ -88,7 +88,7 @@ TEST(EtcdQuorum, AMemberMayLeaveIfTheRestKeepAQuorum) {
   EXPECT_EQ(text_of(may_remove(etcd_of("+--"), "id-b")), "no, only 1 of 3 etcd members is healthy, and 2 are needed");
 }
 
-TEST(EtcdQuorum, RemovingALearnerOrAnUnlistedMemberIsAllowed) {
+TEST(EtcdQuorum, RemovingAnEtcdLearnerOrAnUnlistedMemberIsAllowed) {
   EXPECT_EQ(text_of(may_remove(etcd_of("++l"), "id-c")), "yes, the member is a learner, which has no vote");
   EXPECT_EQ(text_of(may_remove(etcd_of("++"), "id-x")), "yes, the member is no longer on etcd's list");
   EtcdState nameless = etcd_of("++");
@@ -96,7 +96,7 @@ TEST(EtcdQuorum, RemovingALearnerOrAnUnlistedMemberIsAllowed) {
   EXPECT_EQ(text_of(may_remove(nameless, "")), "yes, the member is no longer on etcd's list");
 }
 
-TEST(EtcdQuorum, AMemberMayBeAwayWhileTheOthersHaveAQuorum) {
+TEST(EtcdQuorum, AnEtcdMemberMayRestartIfTheRestKeepQuorumOrItIsTheOnlyOne) {
   EXPECT_EQ(text_of(may_pause(etcd_of("+++"), "a")),
             "yes, without a, 2 of 3 etcd members would be healthy, and 2 are needed");
   EXPECT_EQ(text_of(may_pause(etcd_of("++-"), "a")),
@@ -109,7 +109,7 @@ TEST(EtcdQuorum, AMemberMayBeAwayWhileTheOthersHaveAQuorum) {
             "yes, a is the only member: etcd stops while a restarts, and keeps its data");
 }
 
-TEST(EtcdQuorum, UnhealthyMembersLearnersAndNonMembersMayPause) {
+TEST(EtcdQuorum, NodesThatAreNotHealthyEtcdVotersMayRestart) {
   for (const char* node : {"c", "d", "x"}) {
     EXPECT_EQ(text_of(may_pause(etcd_of("++-l"), node)),
               std::string("yes, ") + node + " is not a healthy voting member of etcd, so etcd does not need it");

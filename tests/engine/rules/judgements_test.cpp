@@ -371,7 +371,7 @@ std::string written() {
   return text;
 }
 
-TEST(Judgements, TheRulesAnswerAsTheGoldenFileSays) {
+TEST(Judgements, SafetyRuleVerdictsMatchTheGoldenFile) {
   const std::filesystem::path file = std::filesystem::path(test::source_root()) / "tests/engine/rules/judgements.txt";
   if (std::getenv("TBX_ACCEPT") != nullptr) {
     std::ofstream(file, std::ios::binary) << written();

@@ -23,7 +23,7 @@ Observed without_quorum() {
   return found;
 }
 
-TEST(LostQuorum, TheMessageNamesControlPlanesThatAreGoneOrOff) {
+TEST(LostQuorum, TheLostQuorumMessageNamesControlPlanesThatAreGoneOrOff) {
   Observed found = without_quorum();
   test::lose_machine(found, "demo-cp-01", true);
   test::switch_off(found, "demo-cp-02");
@@ -33,7 +33,7 @@ TEST(LostQuorum, TheMessageNamesControlPlanesThatAreGoneOrOff) {
       << text;
 }
 
-TEST(LostQuorum, TheAdviceNamesAControlPlaneThatStillHasEtcdData) {
+TEST(LostQuorum, TheLostQuorumAdviceNamesAControlPlaneThatStillHasEtcdData) {
   Observed found = without_quorum();
   EXPECT_TRUE(contains(told(found), "the newest etcd data is on demo-cp-01"));
   found.talos["demo-cp-01"].etcd_data = Presence::absent;

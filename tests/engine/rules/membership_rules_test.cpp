@@ -17,21 +17,21 @@ std::string rule_on_stop(const Observed& found, const ClusterSpec& wanted) {
   return verdict ? verdict->rule : "";
 }
 
-TEST(MembershipRules, ASingleControlPlaneMayStopWithoutALeader) {
+TEST(MembershipRules, ASingleControlPlaneMayStopWhileEtcdHasNoLeader) {
   const ClusterSpec wanted = test::small_cluster(1, 1);
   Observed found = test::converged_world(wanted);
   found.etcd.has_leader = false;
   EXPECT_EQ(rule_on_stop(found, wanted), "") << "a worker is no member that could bring a leader back";
 }
 
-TEST(MembershipRules, NoneOfSeveralControlPlanesMayStopWithoutALeader) {
+TEST(MembershipRules, OneOfThreeControlPlanesMayNotStopWhileEtcdHasNoLeader) {
   const ClusterSpec wanted = test::small_cluster(3, 0);
   Observed found = test::converged_world(wanted);
   found.etcd.has_leader = false;
   EXPECT_EQ(rule_on_stop(found, wanted), "etcd-quorum");
 }
 
-TEST(MembershipRules, ALeaderMayStopWhenOnlyALearnerIsBesideIt) {
+TEST(MembershipRules, TheEtcdLeaderMayStopIfTheOnlyOtherMemberIsALearner) {
   const ClusterSpec wanted = test::small_cluster(3, 0);
   Observed found = test::converged_world(wanted);
   found.etcd.members.pop_back();

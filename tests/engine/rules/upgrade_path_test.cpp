@@ -28,17 +28,17 @@ TEST(ReleasePath, UnchangedOrUnknownVersionsNeedNoUpgrade) {
   EXPECT_EQ(path({"", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "");
 }
 
-TEST(ReleasePath, NeedsNoExtraHopWithinAMinorReleaseOrFromItsLatestPatch) {
+TEST(ReleasePath, TalosUpgradesDirectlyWithinAMinorVersionOrFromItsLatestPatch) {
   EXPECT_EQ(path({"v1.11.6", "v1.34.2"}, {"v1.11.7", "v1.34.2"}), "talos v1.11.7");
   EXPECT_EQ(path({"v1.12.999", "v1.35.0"}, {"v1.13.0", "v1.35.0"}), "talos v1.13.0")
       << "what runs is newer than any patch that tbx knows";
 }
 
-TEST(ReleasePath, UpgradesKubernetesFirstIfTheNextTalosWouldNotRunIt) {
+TEST(ReleasePath, KubernetesIsUpgradedFirstIfTheNextTalosDoesNotSupportIt) {
   EXPECT_EQ(path({"v1.12.4", "v1.30.2"}, {"v1.13.0", "v1.31.0"}), "talos v1.12.12, kubernetes v1.31.0, talos v1.13.0");
 }
 
-TEST(ReleasePath, SkipsNoMinorReleaseOfTalos) {
+TEST(ReleasePath, ATalosUpgradeNeverSkipsAMinorVersion) {
   const std::vector<std::array<const char*, 3>> cases{
       {"v1.14.8", "v1.15.2", "talos v1.15.2"}, {"v1.14.1", "v1.15.0", "talos v1.14.8, talos v1.15.0"},
       {"v1.10.7", "v1.11.6", "talos v1.11.6"}, {"v1.14.1", "v1.16.0", "version-skew"},
@@ -51,7 +51,7 @@ TEST(ReleasePath, SkipsNoMinorReleaseOfTalos) {
       << reason;
 }
 
-TEST(ReleasePath, RefusesToSkipAReleaseThatAnOldListLacks) {
+TEST(ReleasePath, AnUpgradeAcrossATalosVersionMissingFromTheReleaseListIsRefused) {
   use_releases(read_releases(make_source("old.yaml",
                                          "defaultTalos: v1.12.0\n"
                                          "talos: [{latest: v1.12.0, kubernetes: [v1.30, v1.35], etcd: v3.6}]\n"
@@ -62,7 +62,7 @@ TEST(ReleasePath, RefusesToSkipAReleaseThatAnOldListLacks) {
   use_releases(std::nullopt);
 }
 
-TEST(ReleasePath, DowngradesAreRefused) {
+TEST(ReleasePath, TalosAndKubernetesDowngradesAreRefused) {
   EXPECT_EQ(path({"v1.13.0", "v1.35.0"}, {"v1.12.4", "v1.35.0"}), "downgrade");
   EXPECT_EQ(path({"v1.13.0", "v1.35.2"}, {"v1.13.0", "v1.35.0"}), "downgrade");
 }

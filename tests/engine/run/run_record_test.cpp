@@ -31,7 +31,7 @@ struct RunRecordTest : testing::Test {
                         "\n";
 };
 
-TEST_F(RunRecordTest, TheJournalGivesTheStateOfEachStep) {
+TEST_F(RunRecordTest, TheStateOfEachApplyStepIsReadFromTheJournal) {
   const RunRecord run = record();
   EXPECT_EQ(run.command, "tbx apply lab.yaml");
   ASSERT_EQ(run.size(), 3U);
@@ -43,7 +43,7 @@ TEST_F(RunRecordTest, TheJournalGivesTheStateOfEachStep) {
   EXPECT_FALSE(run.end);
 }
 
-TEST_F(RunRecordTest, PredictsTheTimesOfRunningAndWaitingSteps) {
+TEST_F(RunRecordTest, ARunRecordPredictsTheTimesOfRunningAndWaitingSteps) {
   RunRecord run = record();
   foresee(run, 500);
   EXPECT_EQ(run.steps[1].end, 500) << "late, so it should end at any moment";
@@ -51,7 +51,7 @@ TEST_F(RunRecordTest, PredictsTheTimesOfRunningAndWaitingSteps) {
   EXPECT_EQ(run.steps[2].end, 500 + run.steps[2].estimate_seconds);
 }
 
-TEST_F(RunRecordTest, KeepsOnlyTheStartedStepsOfEarlierRounds) {
+TEST_F(RunRecordTest, ARunRecordKeepsOnlyTheStartedStepsOfEarlierApplyRounds) {
   tell(ActionFailed{1, {ErrorKind::timed_out, "no answer", ""}}, 160);
   tell(ActionSkipped{2, 1}, 160);
   tell(RoundFinished{1}, 160);
@@ -64,14 +64,14 @@ TEST_F(RunRecordTest, KeepsOnlyTheStartedStepsOfEarlierRounds) {
   EXPECT_GE(run.steps[2].start, 70);
 }
 
-TEST_F(RunRecordTest, ReadsTheExitCodeAndTextOfAFinishedRun) {
+TEST_F(RunRecordTest, TheExitCodeAndMessageOfAFinishedApplyAreReadFromTheJournal) {
   journal += run_finished_json(ExitCode::failed, "start-machine/m1: no answer", 160) + "\n";
   ASSERT_TRUE(record().end);
   EXPECT_EQ(record().end->exit_code, ExitCode::failed);
   EXPECT_EQ(record().end->text, "start-machine/m1: no answer");
 }
 
-TEST_F(RunRecordTest, SkipsDamagedAndUnknownJournalLines) {
+TEST_F(RunRecordTest, DamagedAndUnknownJournalLinesAreSkipped) {
   journal +=
       "{\"at_s\":110,\"event\":\"of-a-later-tbx\",\"more\":[]}\nnot even JSON\n{\"at_s\":111,\"event\":\"action-succ";
   EXPECT_EQ(record().count(StepState::running), 1U);

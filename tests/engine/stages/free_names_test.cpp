@@ -41,7 +41,7 @@ struct Berlin {
   Observed found = with_name(test::converged_world(test::small_cluster(3, 1)), "demo-cp-03", "berlin");
 };
 
-TEST(FreeName, AControlPlaneLeavesEtcdBeforeItIsDeleted) {
+TEST(FreeName, ACustomNamedControlPlaneLeavesEtcdBeforeItIsDeleted) {
   const Berlin given;
   const Plan plan = make_plan(given.wanted, given.found);
   EXPECT_EQ(test::refused_in(plan), Lines{});
@@ -49,7 +49,7 @@ TEST(FreeName, AControlPlaneLeavesEtcdBeforeItIsDeleted) {
   EXPECT_TRUE(test::waits_for(plan, "delete-machine/berlin", "stop-machine/berlin"));
 }
 
-TEST(FreeName, AControlPlaneStaysWhileEtcdCanNotBeAsked) {
+TEST(FreeName, ACustomNamedControlPlaneIsNotDeletedWhileTheEtcdStateIsUnknown) {
   Berlin given;
   given.found.etcd = {};
   const Plan plan = make_plan(given.wanted, given.found);
@@ -58,7 +58,7 @@ TEST(FreeName, AControlPlaneStaysWhileEtcdCanNotBeAsked) {
   EXPECT_FALSE(test::can_start(plan, "stop-machine/berlin"));
 }
 
-TEST(FreeName, AControlPlaneCountsForTheQuorum) {
+TEST(FreeName, ACustomNamedControlPlaneCountsTowardsEtcdQuorum) {
   Berlin given;
   given.found.etcd.members[1].healthy = false;
   const Machine& berlin = test::machine_named(given.found, "berlin");
@@ -74,7 +74,7 @@ TEST(FreeName, AControlPlaneCountsForTheQuorum) {
   EXPECT_EQ(verdict ? verdict->rule : "allowed", "bootstrap-once");
 }
 
-TEST(FreeName, AControlPlaneSleepsAfterTheWorkersAndWakesBeforeThem) {
+TEST(FreeName, ACustomNamedControlPlaneStopsAfterTheWorkersAndStartsBeforeThem) {
   Berlin given;
   EXPECT_TRUE(test::waits_for(make_sleep_plan(given.wanted, given.found), "stop-machine/berlin",
                               "stop-machine/demo-worker-01"));
@@ -94,7 +94,7 @@ std::string plans_of(const test::AnyCase& given) {
   return std::regex_replace(text, free_name, "$1");
 }
 
-TBX_PROPERTY(FreeName, RenamingAControlPlaneChangesNoPlan, 200, ()) {
+TBX_PROPERTY(FreeName, PlansDoNotDependOnTheNameOfASurplusControlPlane, 200, ()) {
   const test::AnyCase given = test::any_case();
   test::AnyCase free = given;
   for (const std::string node : {"demo-cp-01", "demo-cp-02", "demo-cp-03", "demo-cp-04", "demo-cp-05"}) {

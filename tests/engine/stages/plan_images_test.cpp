@@ -22,12 +22,12 @@ Observed configured_by_hand(const ClusterSpec& spec) {
   return found;
 }
 
-TEST(PlanImages, ACopiedDiskConfiguredByHandIsMarkedAsBooted) {
+TEST(PlanImages, ADiskImageNodeConfiguredByHandIsMarkedAsBooted) {
   const ClusterSpec spec = test::small_cluster(1, 1);
   EXPECT_EQ(startable_in(make_plan(spec, configured_by_hand(spec))), Ids{"mark-booted/demo-worker-01"});
 }
 
-TEST(PlanImages, ACopiedDiskThatANodeUsesIsNeverSwappedForTheIso) {
+TEST(PlanImages, AConfiguredDiskImageNodeIsNeverSwitchedToTheIso) {
   ClusterSpec spec = test::small_cluster(1, 1);
   Observed found = configured_by_hand(spec);
   test::switch_off(found, worker);
@@ -37,7 +37,7 @@ TEST(PlanImages, ACopiedDiskThatANodeUsesIsNeverSwappedForTheIso) {
   EXPECT_EQ(std::ranges::count(planned, "start-machine/demo-worker-01"), 1);
 }
 
-TEST(PlanImages, AllNewVmsChangeToTheIsoIfOneCopiedDiskDoesNotBoot) {
+TEST(PlanImages, AllNewVmsSwitchToTheIsoIfOneDoesNotBootFromTheDiskImage) {
   const ClusterSpec spec = test::small_cluster(1, 1);
   Observed found = test::empty_host();
   found.host = test::converged_world(spec).host;
@@ -74,7 +74,7 @@ ClusterSpec cluster_with_medium(std::string_view addons = "") {
   return spec;
 }
 
-TEST(PlanImages, NewMachinesReadContainerImagesFromTheirDriveUntilAllIsReady) {
+TEST(PlanImages, NewVmsUseTheImageCacheIsoUntilAddonsAreReady) {
   const ClusterSpec spec = cluster_with_medium("cilium");
   const Plan plan = make_plan(spec, host_with_image_cache());
   EXPECT_EQ(std::get<CreateMachine>(test::action_in(plan, "create-machine/demo-worker-01").op).image_cache, cache);
@@ -87,7 +87,7 @@ TEST(PlanImages, NewMachinesReadContainerImagesFromTheirDriveUntilAllIsReady) {
       << "at a start without the medium Talos would wait for it";
 }
 
-TEST(PlanImages, AVmThatBootsFromTheIsoGetsNoImageCache) {
+TEST(PlanImages, AVmThatBootsFromTheTalosIsoGetsNoImageCache) {
   ClusterSpec spec = test::small_cluster(1, 1);
   spec.starts_from_iso = true;
   const Plan plan = make_plan(spec, host_with_image_cache());
@@ -116,7 +116,7 @@ TEST(PlanImages, TheImageCacheIsNotEjectedIfTalosWouldHangWithoutIt) {
   }
 }
 
-TEST(PlanImages, AnImageCacheThatAnApplyLeftBehindIsStillEjected) {
+TEST(PlanImages, AnImageCacheIsoLeftByAnEarlierApplyIsEjected) {
   const ClusterSpec spec = cluster_with_medium();
   Observed found = test::converged_world(spec);
   test::machine_named(found, worker).image_cache = cache;

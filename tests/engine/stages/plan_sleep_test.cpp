@@ -33,7 +33,7 @@ Lines sorted(Lines lines) {
   return lines;
 }
 
-TEST(SleepPlan, MarksTheClusterThenStopsWorkersThenControlPlanes) {
+TEST(SleepPlan, StopMarksTheClusterThenShutsDownWorkersThenControlPlanes) {
   const ClusterSpec spec = small_cluster(3, 1);
   const Plan plan = make_sleep_plan(spec, converged_world(spec));
   EXPECT_EQ(sorted(startable_in(plan)), (Lines{"mark-asleep/demo", "stop-machine/demo-cp-01", "stop-machine/demo-cp-02",
@@ -112,7 +112,7 @@ TEST(SleepPlan, StopWaitsForEtcdOnlyIfItCanReachAQuorum) {
   EXPECT_EQ(sorted(startable_in(make_sleep_plan(spec, found))), (Lines{"mark-asleep/demo", "stop-machine/demo-cp-01"}));
 }
 
-TEST(SleepPlan, ApplyPlansNothingForASleepingCluster) {
+TEST(SleepPlan, ApplyPlansNothingForAStoppedCluster) {
   Observed found = converged_world(small_cluster(3, 1));
   test::put_to_sleep(found);
   for (const ClusterSpec& edited : {small_cluster(3, 1), small_cluster(1, 4, "cilium")}) {
@@ -122,7 +122,7 @@ TEST(SleepPlan, ApplyPlansNothingForASleepingCluster) {
   EXPECT_FALSE(make_destroy_plan(small_cluster(3, 1), found).converged()) << "destroy works as ever";
 }
 
-TEST(WakePlan, StartsControlPlanesFirstAndWaitsUntilTheNodesAreBack) {
+TEST(WakePlan, StartBootsControlPlanesFirstAndWaitsForAllNodes) {
   const ClusterSpec spec = small_cluster(1, 1);
   Observed found = converged_world(spec);
   test::put_to_sleep(found);
@@ -143,7 +143,7 @@ struct Morning {
   Lines planned;
 };
 
-TEST(WakePlan, StartRestoresWhatWasThereAndNothingElse) {
+TEST(WakePlan, StartPlansOnlyTheStepsThatBringTheClusterBackUp) {
   const std::vector<Morning> mornings{
       {"all of it works", [](Observed&) {}, {}},
       {"a VM is off",
@@ -192,7 +192,7 @@ TEST(WakePlan, StartRestoresWhatWasThereAndNothingElse) {
   }
 }
 
-TEST(WakePlan, StartLeavesEditsOfTheFileToAnApply) {
+TEST(WakePlan, TheStartPlanIgnoresClusterFileEdits) {
   const Observed found = converged_world(test::spec_from(with_dashboards));
   const ClusterSpec edited = test::spec_from(R"(apiVersion: tbx/v1
 kind: Cluster

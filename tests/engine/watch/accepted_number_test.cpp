@@ -9,7 +9,7 @@
 namespace tbx {
 namespace {
 
-TEST(AcceptedNumber, AnAcceptedNumberIsReportedAfterItsLastDay) {
+TEST(AcceptedNumber, WatchReportsAnAcceptedReplicaCountAsDriftAfterItExpires) {
   const std::string field = "Deployment traefik/traefik spec.replicas";
   ClusterSpec file = test::small_cluster(1, 1, "cilium, metallb, traefik");
   file.accepted = {{"traefik", field, 1'000, 5'000, "2027-03-01", "its autoscaler"}};

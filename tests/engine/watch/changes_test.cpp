@@ -54,7 +54,7 @@ const std::vector<Row> rows{
      .applied = {0}},
 };
 
-TEST(WatchedChanges, ChangesAreAppliedWithinTheLimitsAndReportedOnce) {
+TEST(WatchedChanges, WatchAppliesChangesWithinItsLimitsAndReportsThemOnce) {
   for (const Row& row : rows) {
     WatchState state;
     state.cluster = "ha";
@@ -72,7 +72,7 @@ TEST(WatchedChanges, ChangesAreAppliedWithinTheLimitsAndReportedOnce) {
   }
 }
 
-TEST(WatchedChanges, ChangesAreReportedAsAppliedOnlyIfTheWatchAppliedThem) {
+TEST(WatchedChanges, WatchReportsACommitAsAppliedOnlyIfItAppliedTheCommitItself) {
   WaitingChanges done = commit(Impact::none);
   done.things.clear();
   WatchState state;

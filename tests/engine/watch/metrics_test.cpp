@@ -52,7 +52,7 @@ std::string samples(const std::string& text) {
   return kept.substr(kept.find('\n') + 1);  // drop the sample of tbx's version
 }
 
-TEST(Metrics, MetricsCountThingsWithoutNamingThem) {
+TEST(Metrics, MetricsCountNodesAddonsAndRoutesWithoutNamingThem) {
   Plan pending;
   pending.actions = {action(Impact::restart), action(Impact::restart), action(Impact::data_loss)};
   pending.accepted = {{"traefik", {"Deployment traefik/traefik spec.replicas", 3, 1}, "its autoscaler", ""}};
@@ -114,7 +114,7 @@ TEST(Metrics, UnknownValuesProduceNoMetrics) {
   }
 }
 
-TEST(Metrics, EveryMetricOfTheAlertRulesAndTheDashboardExists) {
+TEST(Metrics, EveryMetricUsedByTheAlertRulesAndTheDashboardExists) {
   const std::string text = metrics_text(two_nodes(), {}, {.fetch_time = 1, .credentials_end = {{"kubeconfig", 1}}});
   for (const std::string file : {"alerts.yaml", "alerts_test.yaml", "dashboard.json"}) {
     const auto names =

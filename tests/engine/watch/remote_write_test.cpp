@@ -17,7 +17,7 @@ std::string in_hex(const std::string& bytes) {
   return out;
 }
 
-TEST(RemoteWrite, BodyIsProtobufWithinSnappyWithSortedLabels) {
+TEST(RemoteWrite, ARemoteWriteBodyIsSnappyEncodedProtobufWithSortedLabels) {
   EXPECT_EQ(in_hex(remote_write_body("# HELP up Whether it is up.\nup{b=\"y\",a=\"x\"} 1.5\n", 1000)),
             "30fc2f000000"                      // 48 bytes, as they are
             "0a2e"                              // a series
@@ -26,7 +26,7 @@ TEST(RemoteWrite, BodyIsProtobufWithinSnappyWithSortedLabels) {
             "120c09000000000000f83f10e807");    // 1.5 at 1000
 }
 
-TEST(RemoteWrite, EncodesEveryMetricThatTbxWrites) {
+TEST(RemoteWrite, TheMetricsOfTbxCanBeEncodedForPrometheusRemoteWrite) {
   Overview overview;
   overview.cluster = "lab";
   const std::string metrics = metrics_text(overview, {}, {.credentials_end = {{"kubeconfig", 5}}});

@@ -10,7 +10,7 @@ constexpr std::int64_t start = 1'800'000'000;
 constexpr std::int64_t minute = 60;
 constexpr std::int64_t day = std::int64_t{24} * 60 * minute;
 
-TEST(WatchHistory, AReportedTroubleEntersTheHistoryWhenItEnds) {
+TEST(WatchHistory, AReportedProblemEntersTheWatchHistoryWhenItIsResolved) {
   const WatchLook well{.cluster = "ha"};
   WatchLook bad = well;
   bad.troubles.push_back({.thing = "ha-worker-02", .text = "cpus 4, should be 2"});
@@ -23,7 +23,7 @@ TEST(WatchHistory, AReportedTroubleEntersTheHistoryWhenItEnds) {
   EXPECT_EQ(state.past[0], (PastTrouble{"ha-worker-02", "cpus 4, should be 2", start + 25 * minute, now}));
 }
 
-TEST(WatchHistory, HistoryDropsOldEntriesAndStaysSmall) {
+TEST(WatchHistory, TheWatchHistoryDropsOldEntriesAndKeepsAtMostAHundred) {
   WatchState state;
   keep_as_past(state, {.thing = "old"}, start);
   for (int i = 0; i < 150; ++i) keep_as_past(state, {.thing = "w" + std::to_string(i)}, start + 31 * day);

@@ -113,23 +113,23 @@ const std::vector<Row> rows{
     {"a refusal is for a person", {"!ha", "!ha"}, {"2: the cluster needs your attention"}},
 };
 
-TEST(WatchStep, TellsEachFindingOnce) {
+TEST(WatchStep, WatchReportsEachProblemOnce) {
   for (const Row& row : rows) EXPECT_EQ(told_by(row.looks), row.told) << row.name;
 }
 
-TEST(WatchStep, TellsOfASilentSystemAfterAnHourAndWhenItAnswersAgain) {
+TEST(WatchStep, WatchReportsUnreachableKubernetesAfterAnHourAndThenItsRecovery) {
   std::vector<std::string> looks(14, "?kubernetes");  // the 13th is an hour after the first
   looks.insert(looks.end(), {"", "?kubernetes", "", ""});
   EXPECT_EQ(told_by(looks), (std::vector<std::string>{"13: Kubernetes does not answer", "18: all is well again"}));
 }
 
-TEST(WatchStep, GivesASystemAnHourAfterWhatExplainedItsSilence) {
+TEST(WatchStep, WatchDoesNotCountAnExplainedOutageTowardsItsOneHourThreshold) {
   std::vector<std::string> looks(14, "(talos");
   looks.insert(looks.end(), {"?talos", "?talos", ""});
   EXPECT_EQ(told_by(looks), std::vector<std::string>{});
 }
 
-TEST(WatchStep, TellsOfASystemThatIsSilentOverNightOnlyOnce) {
+TEST(WatchStep, WatchReportsAnOvernightTalosOutageOnlyOnce) {
   std::vector<std::string> looks(14, "?talos");
   looks.emplace_back("?talos +600");
   looks.insert(looks.end(), 14, "?talos");
@@ -137,7 +137,7 @@ TEST(WatchStep, TellsOfASystemThatIsSilentOverNightOnlyOnce) {
   EXPECT_EQ(told_by(looks), (std::vector<std::string>{"13: Talos does not answer", "31: all is well again"}));
 }
 
-TEST(WatchStep, GivesEachMessageAnIdTextsAndACommand) {
+TEST(WatchStep, AWatchNotificationHasAnIdATitleDetailsAndAFixCommand) {
   WatchState state;
   for (std::int64_t look = 1; look <= 2; ++look) {
     const WordedLook worded("w2=cpus");
@@ -155,7 +155,7 @@ TEST(WatchStep, GivesEachMessageAnIdTextsAndACommand) {
   EXPECT_EQ(state.undelivered.front(), expected);
 }
 
-TEST(WatchState, AStateFileOfAnotherFormatIsRefused) {
+TEST(WatchState, ADamagedOrNewerWatchStateFileIsRejected) {
   const auto told = [](const std::string& text) { return watch_state_from_json(text, "watch.json").error().message; };
   EXPECT_EQ(told(R"({"format_version": 2})"),
             "watch.json is damaged, or a newer tbx watch wrote it: update tbx, or delete the file, and tbx watch "

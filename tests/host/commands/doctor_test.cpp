@@ -20,7 +20,7 @@ class DoctorCommandOnAHost : public CommandTest {
   }
 };
 
-TEST_F(DoctorCommandOnAHost, DoctorPassesAGoodHostAndNamesTheCommandForAStoppedService) {
+TEST_F(DoctorCommandOnAHost, DoctorPassesAHealthyHostAndSaysHowToStartTheHyperVService) {
   if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
   const EnvironmentVariable talosctl("TBX_TALOSCTL", tool("talosctl", "Client:\\nTalos v1.13.2"));
   const EnvironmentVariable kubectl("TBX_KUBECTL", tool("kubectl", R"({"gitVersion": "v1.35.1"})"));

@@ -29,7 +29,7 @@ class FetchBundle : public CommandTest {
   }
 };
 
-TEST_F(FetchBundle, ABundleCarriesImagesAndToolsToAnOfflineMachine) {
+TEST_F(FetchBundle, ABundleCarriesImagesAndToolsToAnOfflineComputer) {
   const std::string spec =
       "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {hyperv: {isoPath: 'C:\\iso'}}\n";
   write("cluster.yaml", spec);

@@ -10,7 +10,7 @@ namespace {
 
 class WatchTask : public CommandTest {};
 
-TEST_F(WatchTask, WatchInstallsAScheduledTaskAndRemovesItWithItsPrograms) {
+TEST_F(WatchTask, WatchInstallsAScheduledTaskAndUninstallEndsItsProcesses) {
   if (powershell_engine().empty()) GTEST_SKIP() << no_powershell_engine;
   const StandInHost host("host");
   LocalPowerShell powershell;

@@ -237,7 +237,7 @@ class DoctorOnAHost : public TracedScripts {
   bool is_good_ = true;
 };
 
-TEST_F(DoctorOnAHost, DoctorFindsEachPlantedTroubleWithItsRemedyAndNoneOnAGoodHost) {
+TEST_F(DoctorOnAHost, DoctorFindsEachInjectedProblemWithItsFixAndNoneOnAHealthyHost) {
   EXPECT_EQ(to_json_text(examine(good_visit())), "[]");
   std::set<std::string> found;
   for (const auto& troubles :

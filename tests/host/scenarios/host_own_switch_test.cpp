@@ -9,7 +9,7 @@ using nlohmann::json;
 
 class OwnSwitchOnAHost : public HostedCluster {};
 
-TEST_F(OwnSwitchOnAHost, TheOwnSwitchSurvivesARebootAndIsDestroyedWithTheCluster) {
+TEST_F(OwnSwitchOnAHost, AClustersOwnSwitchSurvivesAHostRebootAndIsDestroyedWithIt) {
   write("cluster.yaml", replaced(read("cluster.yaml"),
                                  "  workers:", "  network: {nodeSubnet: 10.77.5.0/24, ownSwitch: true}\n  workers:"));
   converge();

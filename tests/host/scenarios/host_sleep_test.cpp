@@ -16,7 +16,7 @@ class AsleepOnAHost : public HostedCluster {
   }
 };
 
-TEST_F(AsleepOnAHost, AStoppedClusterStaysOffAcrossARebootUntilItIsStarted) {
+TEST_F(AsleepOnAHost, AStoppedClusterStaysOffAcrossAHostRebootUntilItIsStarted) {
   converge_or_copy("default");
   EXPECT_TRUE(contains(tbx(0, "stop cluster.yaml --yes").out, "lab is stopped: 2 VMs are off, "));
   EXPECT_TRUE(all_machines_are("off"));

@@ -62,7 +62,7 @@ void AdoptScripts::touch_nothing_of_anybody_else() {
   EXPECT_TRUE(contains(say("machine-release"), "TBX_NOT_OURS tbx made the VM n1"));
 }
 
-TEST_F(AdoptScripts, AdoptingChangesOnlyTheNotesAndReleasingRestoresThem) {
+TEST_F(AdoptScripts, AdoptChangesOnlyTheVmNotesAndUndoRestoresThem) {
   make_machine_by_script("made by Ann");
   EXPECT_EQ(adopt(), "adopted");
   EXPECT_EQ(adopt(), "kept") << "twice is once";
@@ -86,7 +86,7 @@ TEST_F(AdoptScripts, AdoptingChangesOnlyTheNotesAndReleasingRestoresThem) {
   expect_executed(95, {"machine-adopt", "machine-release"});
 }
 
-TEST_F(AdoptScripts, AnAdoptedVmKeepsItsNameAndIsKnownByItsNode) {
+TEST_F(AdoptScripts, AnAdoptedVmKeepsItsHyperVNameAndIsFoundByItsNodeName) {
   make_machine_by_script("");
   const json node{{"node", "lab-worker-01"}};
   json mark = json::parse(mark_of("c1", "lab-worker-01"));
@@ -103,7 +103,7 @@ TEST_F(AdoptScripts, AnAdoptedVmKeepsItsNameAndIsKnownByItsNode) {
   EXPECT_EQ(read_host(look())->machines.at(0).name, "n1");
 }
 
-TEST_F(AdoptScripts, AnAdoptedDiskCanBeGrownAndDeletedButNotItsNeighbours) {
+TEST_F(AdoptScripts, AnAdoptedDiskCanBeGrownAndDeletedButOtherDisksInItsFolderCannot) {
   make_machine_by_script("");
   expect_thrown("TBX_ELSEWHERE", "disk-delete", disk());
   EXPECT_EQ(adopt(), "adopted");

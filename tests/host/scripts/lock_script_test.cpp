@@ -10,7 +10,7 @@ using nlohmann::json;
 
 class LockScript : public TracedScripts {};
 
-TEST_F(LockScript, OneProcessHoldsTheLockAndADeadOneLosesIt) {
+TEST_F(LockScript, TheClusterLockIsExclusiveAndCanBeTakenFromADeadProcess) {
   const json mine{{"token", "a"}, {"from", "tbx apply"}, {"process", 0}, {"release", false}};
   const auto as = [&](const json& changed) {
     json all = mine;

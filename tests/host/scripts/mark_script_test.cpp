@@ -9,7 +9,7 @@ using nlohmann::json;
 
 class MarkScripts : public TracedScripts {};
 
-TEST_F(MarkScripts, AMarkKeepsSpecialCharactersThroughAllScripts) {
+TEST_F(MarkScripts, SpecialCharactersInVmAndDiskMarksSurviveThePowerShellScripts) {
   Mark mark = read_mark(mark_of("c1")).mark;
   mark.made_from = "C:\\J\u00f6rg's \"lab\" ]]> <b>&amp;\r\n\t$(whoami) `n %TEMP% \u732b\\cluster.yaml";
   mark.is_protected = mark.is_asleep = true;

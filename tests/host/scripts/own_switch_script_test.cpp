@@ -37,7 +37,7 @@ class OwnSwitchScripts : public TracedScripts {
   }
 };
 
-TEST_F(OwnSwitchScripts, TheOwnSwitchGivesTheHostAFixedAddressAndEachNodeASecondCard) {
+TEST_F(OwnSwitchScripts, AClustersOwnSwitchGivesTheHostAFixedIpAndEachVmASecondAdapter) {
   host().reset();
   EXPECT_EQ(look().at("ownSwitch"), json::object());
   EXPECT_EQ(make_switch(), "created");
@@ -63,7 +63,7 @@ TEST_F(OwnSwitchScripts, TheOwnSwitchGivesTheHostAFixedAddressAndEachNodeASecond
   expect_executed(90, {"switch-create", "switch-delete"});
 }
 
-TEST_F(OwnSwitchScripts, ARemovedSwitchIsCreatedAgainAndItsNodesReconnected) {
+TEST_F(OwnSwitchScripts, ADeletedClusterSwitchIsRecreatedAndItsVmsAreReconnected) {
   host().reset();
   EXPECT_EQ(make_switch(), "created");
   make_machine();
@@ -73,13 +73,13 @@ TEST_F(OwnSwitchScripts, ARemovedSwitchIsCreatedAgainAndItsNodesReconnected) {
   EXPECT_EQ(cards(), "020000000A01 Default Switch, 020000000B01 tbx-lab");
 }
 
-TEST_F(OwnSwitchScripts, ANewVmGetsTwoCardsAfterItsClusterHasMovedBack) {
+TEST_F(OwnSwitchScripts, ANewVmGetsTwoNetworkAdaptersAfterTheClusterReturnsToTheDefaultSwitch) {
   host().reset();
   make_machine(true);
   EXPECT_EQ(cards(), "020000000A01 Default Switch, 020000000B01 Default Switch");
 }
 
-TEST_F(OwnSwitchScripts, AForeignSwitchOrARoutedSubnetIsRefused) {
+TEST_F(OwnSwitchScripts, SwitchScriptsRefuseAForeignSwitchOrASubnetThatIsAlreadyRouted) {
   host().reset();
   EXPECT_TRUE(contains(give_address(), "TBX_NOT_OURS the host has no switch tbx-lab"));
   control({"private-switch", "tbx-lab"});
@@ -93,7 +93,7 @@ TEST_F(OwnSwitchScripts, AForeignSwitchOrARoutedSubnetIsRefused) {
   EXPECT_TRUE(contains(give_address(), "TBX_TAKEN this computer reaches the network 10.0.0.0/8 through VPN"));
 }
 
-TEST_F(OwnSwitchScripts, ARunningNodeMovesToTheOwnSwitchAndBack) {
+TEST_F(OwnSwitchScripts, ARunningVmMovesToTheClustersOwnSwitchAndBack) {
   host().reset();
   EXPECT_EQ(say("disk-create"), "created");
   EXPECT_EQ(say("machine-create"), "created");

@@ -90,7 +90,7 @@ class TryOnAHost : public CommandTest {
   std::optional<EnvironmentVariable> tried_;
 };
 
-TEST_F(TryOnAHost, TheTrialCleansUpAfterAKilledRunAndReportsNoNames) {
+TEST_F(TryOnAHost, TryOnWindowsCleansUpAfterAKilledRunAndRedactsItsReport) {
   const std::string before = machines();
   write("die", "");
   EXPECT_EQ(try_it(0), "killed");
@@ -110,7 +110,7 @@ TEST_F(TryOnAHost, TheTrialCleansUpAfterAKilledRunAndReportsNoNames) {
   EXPECT_FALSE(is_folder_there());
 }
 
-TEST_F(TryOnAHost, TheTrialChecksAfterARebootWhatItLeftRunning) {
+TEST_F(TryOnAHost, TryOnWindowsChecksItsVmsAgainAfterAHostReboot) {
   const std::string before = machines();
   {
     const EnvironmentVariable evening("TRIED_PART", "-Leave");
@@ -128,7 +128,7 @@ TEST_F(TryOnAHost, TheTrialChecksAfterARebootWhatItLeftRunning) {
   EXPECT_TRUE(contains(try_it(1), "begin with -Leave"));
 }
 
-TEST_F(TryOnAHost, TheTrialCreatesNothingWithoutMemoryOrBesideAForeignVm) {
+TEST_F(TryOnAHost, TryOnWindowsCreatesNothingIfMemoryIsLowOrAVmNameIsTaken) {
   host_->control({"host", "freeBytes=4000000000"});
   EXPECT_TRUE(contains(try_it(1), "3.7 GB of memory are free"));
   host_->control({"foreign-machine", "tbx-try-cp-01"});

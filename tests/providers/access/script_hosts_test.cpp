@@ -6,7 +6,7 @@
 namespace tbx {
 namespace {
 
-TEST(ScriptHosts, OnlyHostsLinesWithTheScriptsCommentAreRead) {
+TEST(ScriptHosts, OnlyHostsFileLinesTaggedByTheSetupScriptAreRead) {
   const auto hosts = read_script_hosts(
       "127.0.0.1 localhost\r\n"
       "172.17.31.240  grafana.talos.local  # talos-sandbox-ingress\r\n"

@@ -35,7 +35,7 @@ class UsersKubeconfig : public CommandTest {
   }
 };
 
-TEST_F(UsersKubeconfig, PicksTheFirstKubeconfigFileThatIsNotTheClustersOwn) {
+TEST_F(UsersKubeconfig, MergeTargetsTheFirstKubeconfigFileThatIsNotTheClustersOwn) {
   write_own("https://10.0.0.2:6443");
   const fs::path here = fs::current_path();
   const EnvironmentVariable home("HOME", here.string());
@@ -54,7 +54,7 @@ TEST_F(UsersKubeconfig, PicksTheFirstKubeconfigFileThatIsNotTheClustersOwn) {
   }
 }
 
-TEST_F(UsersKubeconfig, AMergeKeepsTheFilesModeAndSymbolicLink) {
+TEST_F(UsersKubeconfig, AKubeconfigMergeKeepsFilePermissionsAndSymbolicLinks) {
   ASSERT_TRUE(merge("lab").value());
   EXPECT_FALSE(merge("lab").value()) << "it says so already";
 #ifndef _WIN32
@@ -71,7 +71,7 @@ TEST_F(UsersKubeconfig, AMergeKeepsTheFilesModeAndSymbolicLink) {
   EXPECT_FALSE(exists("config.lock"));
 }
 
-TEST_F(UsersKubeconfig, ParallelMergesLoseNoEntry) {
+TEST_F(UsersKubeconfig, ParallelKubeconfigMergesLoseNoEntry) {
   std::vector<std::future<Result<bool>>> merges;
   for (int i = 0; i < 8; ++i) {
     merges.push_back(std::async(std::launch::async, [i] { return merge(fmt::format("lab-{}", i)); }));
@@ -83,7 +83,7 @@ TEST_F(UsersKubeconfig, ParallelMergesLoseNoEntry) {
   for (int i = 0; i < 8; ++i) EXPECT_TRUE(contains(read("config"), fmt::format("\n  name: lab-{}\n", i)));
 }
 
-TEST_F(UsersKubeconfig, AMergeIsRefusedWhileKubectlHoldsTheLock) {
+TEST_F(UsersKubeconfig, AKubeconfigMergeIsRefusedWhileKubectlHoldsTheLock) {
   write("config.lock", "");
   const Result<bool> refused = merge("lab");
   ASSERT_FALSE(refused);

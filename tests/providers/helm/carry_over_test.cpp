@@ -42,7 +42,7 @@ class CarryOverTest : public test::HelmStage {
   int greeting_ = 0;
 };
 
-TEST_F(CarryOverTest, AnUpgradeRevertsANumberThatIsNotAccepted) {
+TEST_F(CarryOverTest, AHelmUpgradeRevertsAReplicaCountThatIsNotAccepted) {
   spec.accepted.clear();
   installed();
   replicas() = 3;
@@ -50,7 +50,7 @@ TEST_F(CarryOverTest, AnUpgradeRevertsANumberThatIsNotAccepted) {
   EXPECT_EQ(replicas(), 1);
 }
 
-TEST_F(CarryOverTest, AnAcceptedNumberSurvivesUpgradesAndStillShowsAsDrift) {
+TEST_F(CarryOverTest, AnAcceptedReplicaCountSurvivesHelmUpgradesAndStillShowsAsDrift) {
   installed();
   replicas() = 3;
   upgrade();
@@ -64,7 +64,7 @@ TEST_F(CarryOverTest, AnAcceptedNumberSurvivesUpgradesAndStillShowsAsDrift) {
   EXPECT_EQ(drift(), std::vector<LiveDrift>{});
 }
 
-TEST_F(CarryOverTest, AnAcceptedNumberSurvivesAnUpgradeByHelm3) {
+TEST_F(CarryOverTest, AnAcceptedReplicaCountSurvivesAnUpgradeWithHelm3) {
   tools.version = "v3.21.4";
   installed();
   replicas() = 3;
@@ -73,7 +73,7 @@ TEST_F(CarryOverTest, AnAcceptedNumberSurvivesAnUpgradeByHelm3) {
 }
 
 /// Any field may hold a quantity; this test uses the field of the replicas.
-TEST_F(CarryOverTest, AnAcceptedQuantitySurvivesAnUpgrade) {
+TEST_F(CarryOverTest, AnAcceptedResourceQuantitySurvivesAHelmUpgrade) {
   accept("250m", "2");
   installed();
   for (const std::string live : {"750m", "1.5"}) {
@@ -86,7 +86,7 @@ TEST_F(CarryOverTest, AnAcceptedQuantitySurvivesAnUpgrade) {
   EXPECT_EQ(replicas(), 1) << "out of its range";
 }
 
-TEST_F(CarryOverTest, UnlockingAReleaseKeepsAnAcceptedNumber) {
+TEST_F(CarryOverTest, UnlockingAHelmReleaseKeepsAnAcceptedReplicaCount) {
   for (const bool is_accepted : {true, false}) {
     if (!is_accepted) spec.accepted.clear();
     installed();
@@ -101,21 +101,21 @@ TEST_F(CarryOverTest, UnlockingAReleaseKeepsAnAcceptedNumber) {
   }
 }
 
-TEST_F(CarryOverTest, AnUpgradeRevertsANumberOutsideItsAcceptedRange) {
+TEST_F(CarryOverTest, AHelmUpgradeRevertsAReplicaCountOutsideItsAcceptedRange) {
   installed();
   replicas() = 6;
   upgrade();
   EXPECT_EQ(replicas(), 1);
 }
 
-TEST_F(CarryOverTest, NothingIsUpgradedForAnAcceptedNumberAlone) {
+TEST_F(CarryOverTest, AnAcceptedReplicaCountAloneTriggersNoHelmUpgrade) {
   installed();
   replicas() = 3;
   EXPECT_TRUE(apply(UpgradeRelease{"web"}));
   EXPECT_EQ(tools.changes(), std::vector<std::string>{});
 }
 
-TEST(CarriedNumbers, CarryingANumberChangesOnlyItsObjectInTheManifest) {
+TEST(CarriedNumbers, WritingAnAcceptedValueIntoAManifestChangesOnlyItsObject) {
   const std::string manifest = R"(# Source: web/templates/all.yaml
 kind: ConfigMap
 metadata: {name: web}

@@ -12,7 +12,7 @@ using Images = std::vector<ChartImage>;
 
 Images images_of_manifest(std::string_view manifest) { return images_in(parse_manifest(manifest).value()); }
 
-TEST(ChartImages, FindsContainerImagesAndMarksThoseOfDaemonSets) {
+TEST(ChartImages, AChartScanFindsContainerImagesAndFlagsThoseOfDaemonSets) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec: {template: {spec: {initContainers: [{image: quay.io/a/init:v1}], containers: [{image: "docker.io/a/main:v2"}]}}}
@@ -23,7 +23,7 @@ spec: {template: {spec: {containers: [{image: quay.io/a/init:v1}, {image: agent@
             (Images{{"docker.io/a/main:v2", false}, {"quay.io/a/init:v1", true}, {"agent@sha256:12", true}}));
 }
 
-TEST(ChartImages, FindsImagesOfPodsThatAnOperatorMakes) {
+TEST(ChartImages, AChartScanFindsImagesOfPodsThatAnOperatorCreates) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Prometheus
 spec: {image: quay.io/prometheus/prometheus:v3, externalUrl: "http://a.b/c:9090"}
@@ -36,7 +36,7 @@ spec:
 }
 
 // The manifest is modelled on local-path's chart, whose provisioner makes volumes with a pod from the ConfigMap.
-TEST(ChartImages, FindsImagesOfPodsThatAProgramMakesItself) {
+TEST(ChartImages, AChartScanFindsHelperPodImagesInArgumentsAndConfigMaps) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec: {template: {spec: {containers: [{command: [start, --helper-image, "busybox:1", --configmap-name, "a:b"]}]}}}
@@ -54,7 +54,7 @@ data:
             (Images{{"busybox:1"}, {"docker.io/library/busybox:latest"}}));
 }
 
-TEST(ChartImages, FindsImagesInSettingsWhoseNameEndsInImage) {
+TEST(ChartImages, AChartScanFindsImagesInSettingsWhoseNameEndsInImage) {
   EXPECT_EQ(images_of_manifest(R"(
 kind: Deployment
 spec:
@@ -68,7 +68,7 @@ data: {CSI_IMAGE: "quay.io/ceph/csi:v3", dashboard.json: '{"image": "https://a.b
             (Images{{"longhornio/engine:v1"}, {"a/agent:v1"}, {"quay.io/ceph/csi:v3"}}));
 }
 
-TEST(ChartImages, ListsTheThanosImageOnlyIfSomethingRunsThanos) {
+TEST(ChartImages, AChartScanListsTheThanosImageOnlyIfThanosIsUsed) {
   const std::string prometheus_operator = R"(
 kind: Deployment
 spec: {args: ["--thanos-default-base-image=quay.io/thanos/thanos:v0.42.4"]}

@@ -15,7 +15,7 @@ namespace {
 using LockedRelease = test::HelmStage;
 using Lines = std::vector<std::string>;
 
-TEST_F(LockedRelease, AReleaseWithAnOldLockIsUnlocked) {
+TEST_F(LockedRelease, AHelmReleaseStuckInAPendingStateIsUnlocked) {
   installed().status = "pending-upgrade";
   ASSERT_TRUE(apply(UnlockRelease{"web", "pending-upgrade"}));
   EXPECT_EQ(tools.changes(), Lines{"helm rollback web 1 --namespace=web --history-max=5 --timeout=150s "
@@ -38,7 +38,7 @@ std::string seconds_ago(int seconds) {
                      unsigned(date.day()), time.hours().count(), time.minutes().count(), time.seconds().count());
 }
 
-TEST_F(LockedRelease, ALockThatAHelmMayStillHoldIsNotBroken) {
+TEST_F(LockedRelease, ARecentlyLockedHelmReleaseIsNotUpgradedOrUninstalled) {
   installed().status = "pending-upgrade";
   tools.releases.at("web").last_deployed = seconds_ago(0);
   for (const Op& op : std::vector<Op>{UninstallRelease{"web", "web"}, UpgradeRelease{"web"}}) {
@@ -49,7 +49,7 @@ TEST_F(LockedRelease, ALockThatAHelmMayStillHoldIsNotBroken) {
   EXPECT_TRUE(tools.changes().empty());
 }
 
-TEST_F(LockedRelease, UnlockingWaitsUntilNoHelmCanHoldTheLockAnyMore) {
+TEST_F(LockedRelease, UnlockingAHelmReleaseWaitsUntilItsLockIsFiveMinutesOld) {
   installed().status = "pending-upgrade";
   tools.releases.at("web").last_deployed = seconds_ago(299);
   ASSERT_TRUE(apply(UnlockRelease{"web", "pending-upgrade"}));
@@ -58,7 +58,7 @@ TEST_F(LockedRelease, UnlockingWaitsUntilNoHelmCanHoldTheLockAnyMore) {
   EXPECT_EQ(tools.releases.at("web").status, "deployed");
 }
 
-TEST_F(LockedRelease, ALockIsBrokenAtOnceIfTheTbxThatRanHelmIsDead) {
+TEST_F(LockedRelease, AHelmReleaseIsUnlockedAtOnceIfTheTbxThatRanHelmIsDead) {
   constexpr std::int64_t nobody = 1'000'000'000;
   for (const std::int64_t process : {process_number(), nobody}) {
     installed().status = "pending-upgrade";
@@ -72,7 +72,7 @@ TEST_F(LockedRelease, ALockIsBrokenAtOnceIfTheTbxThatRanHelmIsDead) {
   EXPECT_EQ(std::distance(std::filesystem::directory_iterator(credentials()), {}), 2) << "secrets and kubeconfig";
 }
 
-TEST_F(LockedRelease, TheLockOfOurFailedHelmIsBrokenAtOnceUnlessTheReleaseWasLockedAgain) {
+TEST_F(LockedRelease, AReleaseLockedByAFailedHelmRunIsUnlockedAtOnceUnlessLockedAgain) {
   for (const auto& [was_cut_off, locked_ago, is_broken] :
        {std::tuple(true, 0, false), {false, 0, true}, {false, -9, false}}) {
     installed();
@@ -86,7 +86,7 @@ TEST_F(LockedRelease, TheLockOfOurFailedHelmIsBrokenAtOnceUnlessTheReleaseWasLoc
   }
 }
 
-TEST_F(LockedRelease, UnlockingSomebodyElsesReleaseIsRefusedWithoutAWait) {
+TEST_F(LockedRelease, UnlockingAnotherClustersHelmReleaseIsRefusedWithoutWaiting) {
   installed().status = "pending-upgrade";
   tools.releases.at("web").last_deployed = seconds_ago(0);
   tools.releases.at("web").cluster_id = "another";
@@ -96,7 +96,7 @@ TEST_F(LockedRelease, UnlockingSomebodyElsesReleaseIsRefusedWithoutAWait) {
   EXPECT_EQ(waits, Lines{});
 }
 
-TEST_F(LockedRelease, UnlockingChangesNothingIfTheOtherHelmFinishes) {
+TEST_F(LockedRelease, UnlockingAReleaseChangesNothingIfTheOtherHelmProcessFinishes) {
   installed().status = "pending-upgrade";
   tools.releases.at("web").last_deployed = seconds_ago(0);
   std::jthread other([&] {

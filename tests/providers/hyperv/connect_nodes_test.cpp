@@ -53,29 +53,29 @@ struct ConnectingNodes : testing::Test {
 
 using Done = std::vector<std::string>;
 
-TEST_F(ConnectingNodes, AMoveSucceedsIfTheHostStillReachesEachNode) {
+TEST_F(ConnectingNodes, ASwitchMoveSucceedsIfTheHostStillReachesEachNode) {
   where_talos_answers.insert("10.77.5.11");
   EXPECT_EQ(connect(true), Done{"own"});
 }
 
-TEST_F(ConnectingNodes, AMoveIsRolledBackIfOneNodeBecomesUnreachable) {
+TEST_F(ConnectingNodes, ASwitchMoveIsRolledBackIfANodeBecomesUnreachable) {
   EXPECT_EQ(connect(true), (Done{"own", "back",
                                  "this computer did not reach n at 10.77.5.11 on the switch tbx-lab, so all nodes are "
                                  "back on the switch Default Switch"}));
 }
 
-TEST_F(ConnectingNodes, ARolledBackMoveSaysSoAndIsNotRetried) {
+TEST_F(ConnectingNodes, TheErrorOfAFailedSwitchMoveIsFlaggedAsRolledBack) {
   const Status status = provider.apply(ConnectNodes{"lab", "tbx-lab", true}, {spec, found, [](const auto&) {}}, {});
   ASSERT_FALSE(status);
   EXPECT_TRUE(status.error().was_rolled_back);
 }
 
-TEST_F(ConnectingNodes, AMoveIgnoresNodesThatWereUnreachableBefore) {
+TEST_F(ConnectingNodes, ASwitchMoveIgnoresNodesThatWereAlreadyUnreachable) {
   where_talos_answers.clear();
   EXPECT_EQ(connect(true), Done{"own"});
 }
 
-TEST_F(ConnectingNodes, AMoveBackDoesNotProbeTheNodes) { EXPECT_EQ(connect(false), Done{"back"}); }
+TEST_F(ConnectingNodes, MovingBackToTheDefaultSwitchDoesNotProbeTheNodes) { EXPECT_EQ(connect(false), Done{"back"}); }
 
 }  // namespace
 }  // namespace tbx

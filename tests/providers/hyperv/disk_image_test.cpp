@@ -84,7 +84,7 @@ class FilesFarAway : public HostFiles {
   test::TemporaryFolder folder_;
 };
 
-TEST(DiskImage, DiskImageAndImageCacheReachARemoteHost) {
+TEST(DiskImage, TheDiskImageAndImageCacheAreCopiedToARemoteHost) {
   Fetched stage;
   FilesFarAway files;
   files.on_host = {{R"(D:\iso\v1.12.4-amd64.raw.zst)", "packed"}, {R"(D:\iso\images-lab-00000000.iso)", "older"}};
@@ -102,7 +102,7 @@ TEST(DiskImage, DiskImageAndImageCacheReachARemoteHost) {
                                                                {R"(D:\iso\v1.12.4-amd64.vhdx)", "unpacked"}}));
 }
 
-TEST(ImageCache, ANewImageCacheReplacesTheOneForAnEarlierFile) {
+TEST(ImageCache, ANewImageCacheIsoReplacesOnlyTheSameClustersOldOne) {
   Fetched stage;
   const fs::path medium = stage.folder / "images-lab-0a1b2c3d.iso";
   stage.host.answers["image-place"] = {{"path", medium.string()}};

@@ -10,7 +10,7 @@ namespace {
 
 using nlohmann::json;
 
-TEST(HostHealth, ASingleObjectIsReadAsAListOfOne) {
+TEST(HostHealth, HostHealthParsingReadsASingleJsonObjectAsAListOfOne) {
   const HostHealth host = read_host_health({{"cards", {{"name", "Ethernet"}, {"id", "{AB}"}}},
                                             {"services", {{{"name", "vmms"}, {"state", "Running"}}}},
                                             {"routes", json::object()}});
@@ -21,7 +21,7 @@ TEST(HostHealth, ASingleObjectIsReadAsAListOfOne) {
   EXPECT_FALSE(host.windows) << "what is missing is not known";
 }
 
-TEST(HostHealth, APartThatTimesOutIsReportedAsUnchecked) {
+TEST(HostHealth, AHostCheckThatTimesOutIsReportedAsUnchecked) {
   const auto start = [] {
     auto host = std::make_unique<AnsweringHost>();
     host->fails = PowerShellError{{ErrorKind::timed_out, "Windows PowerShell took longer than 10 s", ""}, {}};

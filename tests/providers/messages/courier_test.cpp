@@ -39,7 +39,7 @@ class CourierTest : public testing::Test {
   std::map<std::string, ErrorKind> faults_;
 };
 
-TEST_F(CourierTest, ResendsAMessageOnlyToReceiversThatLackIt) {
+TEST_F(CourierTest, ANotificationIsResentOnlyToReceiversThatMissedIt) {
   EXPECT_EQ(bring("1"), "a b c done");
   faults_ = {{"a", ErrorKind::rejected}, {"b", ErrorKind::cancelled}};
   EXPECT_EQ(bring("2"), "a! b! c refused by a, again");

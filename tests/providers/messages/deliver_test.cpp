@@ -67,7 +67,7 @@ class Deliver : public testing::Test {
   FakeWindows windows_;
 };
 
-TEST_F(Deliver, EachFormatArrivesWholeAndNoArgumentHoldsTheAddress) {
+TEST_F(Deliver, NotificationsArriveIntactAndWebhookUrlsStayOffTheCommandLine) {
   HttpServer server([](const std::string&) { return test::http_status(200); });
   for (const ReceiverKind kind :
        {ReceiverKind::slack, ReceiverKind::teams, ReceiverKind::discord, ReceiverKind::ntfy, ReceiverKind::webhook}) {
@@ -101,7 +101,7 @@ HttpReply answer(int status, const std::string& headers, const std::string& body
                       body.size(), body)};
 }
 
-TEST_F(Deliver, EachRefusalOfAServerSaysWhatToDo) {
+TEST_F(Deliver, EachHttpErrorFromAWebhookGetsItsOwnExplanation) {
   const struct {
     HttpReply reply;
     const char* outcome;
@@ -126,7 +126,7 @@ TEST_F(Deliver, EachRefusalOfAServerSaysWhatToDo) {
   EXPECT_TRUE(refused.starts_with("unreachable: 127.0.0.1 can't be reached: Failed to connect")) << refused;
 }
 
-TEST_F(Deliver, AToastIsShownOrTheErrorSaysThatToastsAreOff) {
+TEST_F(Deliver, AWindowsToastIsShownOrTheErrorSaysThatToastsAreOff) {
   const std::vector<Receiver> here{{.kind = ReceiverKind::toast, .address = "", .secret = ""}};
   EXPECT_TRUE(deliver(message_, here, {tools_, windows_}).front());
   EXPECT_EQ(windows_.shown.at(0).at("xml"), render_toast(message_));

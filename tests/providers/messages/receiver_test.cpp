@@ -11,7 +11,7 @@
 namespace tbx {
 namespace {
 
-TEST(Receiver, TheAddressDecidesTheKindOfReceiver) {
+TEST(Receiver, TheUrlDeterminesTheKindOfNotificationReceiver) {
   const struct {
     const char* address;
     std::optional<ReceiverKind> named;
@@ -52,7 +52,7 @@ TEST(Receiver, TheAddressDecidesTheKindOfReceiver) {
   }
 }
 
-TEST(Receivers, ReceiversAreStoredInAPrivateFile) {
+TEST(Receivers, NotificationReceiversAreStoredInAPrivateFile) {
   const test::TemporaryFolder place;
   const std::filesystem::path folder = place / "lab";
   EXPECT_EQ(read_receivers(folder).value(), std::vector<Receiver>{});

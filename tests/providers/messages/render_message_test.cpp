@@ -35,7 +35,7 @@ struct Format {
   const char* body;
 };
 
-TEST(RenderMessage, GivesEachReceiverItsFormat) {
+TEST(RenderMessage, ANotificationIsRenderedInEachReceiversFormat) {
   const Format formats[] = {
       {ReceiverKind::slack, R"({"text": "ha: ha-worker-02 &amp; 3 more differ", "blocks": [
         {"type": "header", "text": {"type": "plain_text", "emoji": false,
@@ -76,7 +76,7 @@ TEST(RenderMessage, GivesEachReceiverItsFormat) {
             "<text>tbx apply cluster.yaml</text></binding></visual></toast>");
 }
 
-TEST(RenderMessage, AMessageWithOnlyATitleGetsNoEmptySections) {
+TEST(RenderMessage, ANotificationWithOnlyATitleGetsNoEmptySections) {
   const Message trial{.id = "t", .title = "lab: a trial"};
   EXPECT_EQ(body_of(ReceiverKind::slack, trial)["blocks"].size(), 1U);
   EXPECT_EQ(body_of(ReceiverKind::ntfy, trial)["message"], "");
@@ -84,7 +84,7 @@ TEST(RenderMessage, AMessageWithOnlyATitleGetsNoEmptySections) {
             "<toast><visual><binding template=\"ToastGeneric\"><text>lab: a trial</text></binding></visual></toast>");
 }
 
-TEST(RenderMessage, ALongMessageFitsEachReceiversLimitsAndNamesEveryThing) {
+TEST(RenderMessage, ALongNotificationFitsEachReceiversLimitsAndKeepsItsLastItem) {
   Message longest = drift();
   longest.things.clear();
   for (int i = 0; i < 10; ++i) {
@@ -110,7 +110,7 @@ TEST(RenderMessage, ALongMessageFitsEachReceiversLimitsAndNamesEveryThing) {
   }
 }
 
-TEST(RenderMessage, AdaptsTheUrlForNtfyAndDiscord) {
+TEST(RenderMessage, NotificationUrlsAreAdaptedForNtfyAndDiscord) {
   const auto url = [](ReceiverKind kind, const std::string& address) {
     return render_message(drift(), receiver(kind, address), 0).url;
   };
@@ -123,7 +123,7 @@ TEST(RenderMessage, AdaptsTheUrlForNtfyAndDiscord) {
 }
 
 /// The expected signature was computed with Python's hmac.
-TEST(RenderMessage, AWebhookMessageIsSignedByTheStandardWebhooksRules) {
+TEST(RenderMessage, AWebhookMessageIsSignedAsTheStandardWebhooksSpecRequires) {
   EXPECT_EQ(webhook_signature("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw", "msg_1", 1614265330, "{\"test\": 1}"),
             "v1,pAJ+2CQ3+N6E7H+Tf1Lee1V3d/TMhYQ2KqhOSemiwqA=");
   EXPECT_EQ(render_message(drift(), receiver(ReceiverKind::webhook), 5).headers,

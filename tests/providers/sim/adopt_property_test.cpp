@@ -111,7 +111,7 @@ std::string any_way() {
   return fmt::format("control-planes={} workers={}{}", any(control_planes), any(workers), any(others));
 }
 
-TBX_PROPERTY(Adoptions, InterruptedAdoptionsResumeAndLeadToThePromisedPlan, 100, ()) {
+TBX_PROPERTY(Adoptions, InterruptedAdoptionsResumeAndLeadToThePreviewedPlan, 100, ()) {
   Adopted adopted(any_way());
   for (int tries = pick(0, 4); tries > 0; --tries) {
     adopted.run(one_in(3) ? Planner(make_release_plan) : adopted.taking_over(), any_faults());
@@ -129,7 +129,7 @@ TBX_PROPERTY(Adoptions, InterruptedAdoptionsResumeAndLeadToThePromisedPlan, 100,
   RC_ASSERT((violations.empty() ? "" : violations.front().rule + ": " + violations.front().what) == "");
 }
 
-TEST(Adoptions, AnAdoptionInAWorldsFirstSecondLeadsToThePromisedPlan) {
+TEST(Adoptions, AdoptingAJustCreatedSimulatedClusterLeadsToThePreviewedPlan) {
   SimLab lab{ClusterSpec()};
   lab.world("script-made lab workers=0");
   const HostState host = lab.look().host;

@@ -32,7 +32,7 @@ Ways ways_to(SimLab& lab) {
           found.access.hosts.empty() ? "" : found.access.hosts.front().address};
 }
 
-TEST(OwnSwitch, AClusterOnItsOwnSwitchKeepsItsAddressesForLife) {
+TEST(OwnSwitch, AClusterOnItsOwnSwitchKeepsItsAddressesAcrossRebootsAndScaling) {
   SimLab lab(lab_with(1));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   const Ways ways{"https://10.77.5.2:6443", {"10.77.5.11"}, "10.77.5.235-10.77.5.254", "10.77.5.235"};
@@ -69,7 +69,7 @@ TEST(OwnSwitch, AClusterOnItsOwnSwitchKeepsItsAddressesForLife) {
   EXPECT_TRUE(lab.state().host.own_switches.empty());
 }
 
-TEST(OwnSwitch, WithoutAnAdministratorOnlyTheHostAddressIsRefusedAndItsCommandIsShown) {
+TEST(OwnSwitch, WithoutAdminRightsOnlySettingTheHostIpIsRefusedAndItsCommandIsShown) {
   SimLab lab(lab_with(1));
   lab.world("administrator off");
   EXPECT_EQ(lab.converge().exit_code, ExitCode::refused);

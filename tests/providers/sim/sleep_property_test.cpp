@@ -84,7 +84,7 @@ void expect_done(SimLab& lab, Purpose purpose) {
   RC_ASSERT(result.exit_code == ExitCode::done);
 }
 
-TBX_PROPERTY(Sleep, StopsAndStartsKeepEtcdAndEndWithAWorkingCluster, 300, ()) {
+TBX_PROPERTY(Sleep, RandomStopsAndStartsKeepEtcdMembersAndEndInAWorkingCluster, 300, ()) {
   SimLab lab(small_cluster(one_in(2) ? 3 : 1, pick(0, 2), "cilium"),
              {.seed = static_cast<std::uint64_t>(pick(1, 1'000'000))});
   expect_done(lab, Purpose::converge);
@@ -109,7 +109,7 @@ TBX_PROPERTY(Sleep, StopsAndStartsKeepEtcdAndEndWithAWorkingCluster, 300, ()) {
   RC_ASSERT(lab.checkers.violations().empty());
 }
 
-TEST(Sleep, AStopIsRefusedWhileANodeJoinsEtcd) {
+TEST(Sleep, StopIsRefusedWhileANodeIsJoiningEtcd) {
   SimLab lab(small_cluster(3, 0, "cilium"));
   ASSERT_EQ(lab.converge().exit_code, ExitCode::done);
   ASSERT_TRUE(lab.simulation.file().commit([](sim::LiveWorld& live) {

@@ -71,7 +71,7 @@ TEST(SwitchMove, ARunningClusterMovesToItsOwnSwitchAndBack) {
   EXPECT_TRUE(lab.checkers.violations().empty());
 }
 
-TEST(SwitchMove, AMoveToTheOwnSwitchIsRefusedWhileItWouldHarmTheCluster) {
+TEST(SwitchMove, MovingAClusterToItsOwnSwitchIsRefusedWhileItIsUnsafe) {
   const struct {
     const char* what;
     const char* network;
@@ -152,7 +152,7 @@ void try_for(SimLab& lab) {
   lab.simulation.stop_faults();
 }
 
-TBX_PROPERTY(SwitchMove, SwitchMovesKeepEtcdAndEndWhereTheFileSays, 150, ()) {
+TBX_PROPERTY(SwitchMove, RandomSwitchMovesKeepEtcdMembersAndEndOnTheConfiguredSwitch, 150, ()) {
   const int control_planes = one_in(2) ? 3 : 1;
   bool has_own_switch = one_in(2);
   SimLab lab(lab_with(has_own_switch, control_planes, 1), {.seed = static_cast<std::uint64_t>(pick(1, 1'000'000))});

@@ -16,7 +16,7 @@ class HostTimesKept : public CommandTest {
   }
 };
 
-TEST_F(HostTimesKept, TheNextEstimateUsesTheLatestStoredTimes) {
+TEST_F(HostTimesKept, PlanEstimatesUseTheLatestRecordedStepDurations) {
   const Plan plan = plan_of({AwaitApi{"lab"}, AwaitRelease{"traefik"}}, {{0, 1}});
   remember(plan, {70, 90});
   remember(plan, {80, 0});
@@ -25,14 +25,14 @@ TEST_F(HostTimesKept, TheNextEstimateUsesTheLatestStoredTimes) {
   EXPECT_EQ(estimated_seconds(other, read_host_times()), (std::vector<double>{80, 60}));
 }
 
-TEST_F(HostTimesKept, DownloadingABootImageMeasuresTheLinesSpeed) {
+TEST_F(HostTimesKept, DownloadingABootImageRecordsTheBandwidthForLaterEstimates) {
   remember(plan_of({DownloadImage{"v1.13.12-amd64.vhdx"}}, {}), {8});
   EXPECT_DOUBLE_EQ(read_host_times().line_mbit, 100);
   EXPECT_EQ(estimated_seconds(plan_of({AwaitApi{"lab"}}, {}), read_host_times()), std::vector<double>{32.5})
       << "20 s to start, and half of the 25 s that its images take at 50 Mbit/s";
 }
 
-TEST_F(HostTimesKept, ADamagedTimesFileIsIgnored) {
+TEST_F(HostTimesKept, ADamagedFileOfRecordedStepDurationsIsIgnored) {
   remember(plan_of({DownloadImage{"v1.13.12-amd64.vhdx"}}, {}), {8});
   write("own-data/tbx/times.json", R"({"line_mbit": "fast", "seconds": [1]})");
   EXPECT_DOUBLE_EQ(read_host_times().line_mbit, 50);

@@ -32,7 +32,7 @@ struct ForeignTalos : StagedTalos {
   }
 };
 
-TEST(ForeignClusters, AForeignClusterIsFoundByAskingItsMachines) {
+TEST(ForeignClusters, AdoptDiscoversAClusterByQueryingTalosOnItsVms) {
   ForeignTalos stage;
   const FoundClusters found = stage.find();
   EXPECT_EQ(found.closed, std::vector<ClosedMachine>{});
@@ -54,7 +54,7 @@ TEST(ForeignClusters, AForeignClusterIsFoundByAskingItsMachines) {
   EXPECT_TRUE(cluster.etcd.members.front().healthy);
 }
 
-TEST(ForeignClusters, TheSearchChangesNothingAndRevealsNoSecret) {
+TEST(ForeignClusters, AdoptDiscoveryChangesNothingAndRevealsNoSecret) {
   ForeignTalos stage;
   const FoundClusters found = stage.find();
   for (const ToolCall& call : stage.talos.calls) EXPECT_EQ(call.effect, ToolEffect::looks) << command_line(call);
@@ -68,7 +68,7 @@ TEST(ForeignClusters, TheSearchChangesNothingAndRevealsNoSecret) {
   EXPECT_TRUE(std::filesystem::is_empty(stage.folder / "work"));
 }
 
-TEST(ForeignClusters, TheSearchLeavesOutMarkedVmsAndVmsThatRefuseTheTalosconfig) {
+TEST(ForeignClusters, AdoptSkipsMarkedVmsAndVmsThatRejectTheTalosconfig) {
   ForeignTalos stage;
   stage.node("demo-worker-01").is_foreign = true;
   const FoundClusters found = stage.find();
@@ -81,7 +81,7 @@ TEST(ForeignClusters, TheSearchLeavesOutMarkedVmsAndVmsThatRefuseTheTalosconfig)
   EXPECT_TRUE(stage.talos.calls.empty());
 }
 
-TEST(ForeignClusters, AVmIsLeftOutIfAnotherMachineAnswersAtItsAddress) {
+TEST(ForeignClusters, AdoptSkipsAVmIfAnotherMachineAnswersAtItsAddress) {
   ForeignTalos stage;
   stage.found.host.machines.front().bios_guid = "another";
   const FoundClusters found = stage.find();
@@ -89,7 +89,7 @@ TEST(ForeignClusters, AVmIsLeftOutIfAnotherMachineAnswersAtItsAddress) {
   EXPECT_NE(found.closed.front().reason.find("a different machine answers"), std::string::npos);
 }
 
-TEST(ForeignClusters, SavingAClusterWritesItsCredentialsAndABackup) {
+TEST(ForeignClusters, AdoptSavesCredentialsMachineConfigsAndAnEtcdSnapshot) {
   ForeignTalos stage;
   const FoundCluster cluster = stage.find().clusters.at(0);
   const std::filesystem::path saved = stage.folder / "saved";
@@ -108,7 +108,7 @@ TEST(ForeignClusters, SavingAClusterWritesItsCredentialsAndABackup) {
   EXPECT_FALSE(std::filesystem::exists(saved)) << "they go with the cluster";
 }
 
-TEST(ForeignClusters, SavingDoesNotOverwriteAnotherClustersSecrets) {
+TEST(ForeignClusters, AdoptDoesNotOverwriteAnotherClustersSecrets) {
   ForeignTalos stage;
   FoundCluster cluster = stage.find().clusters.at(0);
   cluster.id = "another";
@@ -117,7 +117,7 @@ TEST(ForeignClusters, SavingDoesNotOverwriteAnotherClustersSecrets) {
   EXPECT_NE(done.error().message.find("has the secrets of another cluster"), std::string::npos);
 }
 
-TEST(ForeignClusters, SavingFailsIfTheClusterRejectsItsOwnSecrets) {
+TEST(ForeignClusters, AdoptFailsIfTheClusterRejectsCredentialsMadeFromItsSecrets) {
   ForeignTalos stage;
   const FoundCluster cluster = stage.find().clusters.at(0);
   stage.talos.failures["get machinestatus"] = {1, "", "rpc error: code = Unavailable desc = x509: unknown authority"};

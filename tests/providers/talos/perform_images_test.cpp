@@ -8,7 +8,7 @@ namespace {
 
 using test::StagedTalos;
 
-TEST(PullImages, EveryImageOfANodeIsPulledEvenIfAPullFails) {
+TEST(PullImages, AFailedImagePullDoesNotStopTheRemainingPullsOnANode) {
   StagedTalos stage;
   stage.look();
   stage.talos.calls.clear();

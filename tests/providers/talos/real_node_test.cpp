@@ -10,7 +10,7 @@ namespace {
 
 std::string told(const std::string& file) { return recorded("talos-1.13.0/" + file); }
 
-TEST(ARealTalos, ParsesRealResourcesThatNameTheirOwningController) {
+TEST(ARealTalos, ResourcesRecordedFromARealTalosNodeAreParsed) {
   const TalosResource status = parse_resources(told("worker-itself-machinestatus.out")).value().at(0);
   EXPECT_EQ(status.node, "10.77.165.51");
   EXPECT_EQ(parse_machine_status(status), (MachineStatus{TalosStage::running, true, {}}));
@@ -18,7 +18,7 @@ TEST(ARealTalos, ParsesRealResourcesThatNameTheirOwningController) {
   EXPECT_EQ(parse_system_uuid(system), "1bedc4f1-670b-423e-ac17-d10d233b8b45");
 }
 
-TEST(ARealTalos, ARealErrorNamesTheFailedNodeOnlyIfAControlPlaneAnswered) {
+TEST(ARealTalos, ARealTalosctlErrorNamesTheFailedNodeOnlyIfAControlPlaneAnswered) {
   const TalosFailure of_control_plane = classify_failure(told("bootstrap-again.err"), "talosctl");
   EXPECT_EQ(of_control_plane.node, "10.77.165.11");
   EXPECT_EQ(of_control_plane.trouble, TalosTrouble::already_exists);

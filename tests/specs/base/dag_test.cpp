@@ -18,7 +18,7 @@ Ids ids_of(std::span<const Vertex> vertices) { return {vertices.begin(), vertice
 /// 0 comes before 1 and 2, and these come before 3. 4 stands alone.
 Dag diamond() { return dag_of(5, {{2, 3}, {0, 2}, {1, 3}, {0, 1}, {0, 2}}); }
 
-TEST(Dag, ListsEachEdgeAndEachNeighbourOnceInAscendingOrder) {
+TEST(Dag, AGraphListsEachEdgeAndNeighbourOnceInAscendingOrder) {
   const Dag dag = diamond();
   EXPECT_EQ(dag.edges(), (Edges{{0, 1}, {0, 2}, {1, 3}, {2, 3}}));
   EXPECT_EQ(ids_of(dag.after(0)), (Ids{1, 2}));
@@ -33,7 +33,7 @@ TEST(Dag, GraphsWithTheSameVerticesAndEdgesAreEqual) {
   EXPECT_EQ(Dag(), dag_of(0, {}));
 }
 
-TEST(Dag, FindsAncestorsAndDescendantsIncludingTheStarts) {
+TEST(Dag, AncestorsAndDescendantsIncludeTheStartingVertices) {
   EXPECT_EQ(diamond().ancestors({3}), (Ids{0, 1, 2, 3}));
   EXPECT_EQ(diamond().ancestors({4, 1}), (Ids{0, 1, 4}));
   EXPECT_EQ(diamond().descendants({0}), (Ids{0, 1, 2, 3}));
@@ -41,7 +41,7 @@ TEST(Dag, FindsAncestorsAndDescendantsIncludingTheStarts) {
   EXPECT_EQ(diamond().descendants({}), Ids{});
 }
 
-TEST(Dag, OrdersTheLowestReadyVertexFirst) {
+TEST(Dag, TopologicalOrderTakesTheLowestReadyVertexFirst) {
   EXPECT_EQ(Dag().order(), Ids{});
   EXPECT_EQ(dag_of(3, {}).order(), (Ids{0, 1, 2}));
   EXPECT_EQ(dag_of(3, {{2, 0}}).order(), (Ids{1, 2, 0}));
@@ -50,12 +50,12 @@ TEST(Dag, OrdersTheLowestReadyVertexFirst) {
   EXPECT_EQ(diamond().order(), (Ids{0, 1, 2, 3, 4}));
 }
 
-TEST(Dag, RenumberingByTheOrderMakesEveryEdgeLeadUpwards) {
+TEST(Dag, RenumberingInTopologicalOrderMakesEveryEdgePointToAHigherVertex) {
   const Dag dag = dag_of(4, {{3, 1}, {1, 0}, {3, 2}});
   EXPECT_EQ(dag.renumbered(dag.order()).edges(), (Edges{{0, 1}, {1, 2}, {0, 3}}));
 }
 
-TEST(Dag, ReturnsACycleAsAPathInWhichEachVertexWaitsForTheNext) {
+TEST(Dag, AGraphCycleIsReportedAsAPathOfDependentVertices) {
   EXPECT_EQ(Dag::from(1, {{0, 0}}).error().path, (Ids{0, 0}));
   EXPECT_EQ(Dag::from(3, {{0, 2}, {2, 0}, {0, 1}}).error().path, (Ids{0, 2, 0}));
   EXPECT_EQ(Dag::from(4, {{0, 1}, {3, 2}, {2, 1}, {1, 3}}).error().path, (Ids{1, 2, 3, 1}));
@@ -69,7 +69,7 @@ TEST(Dag, LongestPathsIncludeTheWeightOfTheVertexItself) {
   EXPECT_EQ(diamond().longest_chain(weights), (Ids{0, 1, 3}));
 }
 
-TEST(Dag, FindsTheLongestChainThroughAGivenVertex) {
+TEST(Dag, AGraphFindsTheLongestPathThroughAGivenVertex) {
   const std::vector<double> weights{1, 5, 10, 2, 7};
   EXPECT_EQ(diamond().longest_chain_through(0, weights), (Ids{0, 2, 3}));
   EXPECT_EQ(diamond().longest_chain_through(1, weights), (Ids{0, 1, 3}));
@@ -77,13 +77,13 @@ TEST(Dag, FindsTheLongestChainThroughAGivenVertex) {
   EXPECT_EQ(diamond().longest_chain_through(4, weights), (Ids{4}));
 }
 
-TEST(Dag, PrefersLowerVerticesAmongEquallyLongChains) {
+TEST(Dag, TheLongestPathPrefersLowerVerticesOnATie) {
   const std::vector<double> ones{1, 1, 1, 1};
   EXPECT_EQ(dag_of(4, {{0, 3}, {0, 2}, {1, 2}}).longest_chain(ones), (Ids{0, 2}));
   EXPECT_EQ(Dag().longest_chain({}), Ids{});
 }
 
-TEST(Dag, LeavesOutTheEdgesThatOtherEdgesImply) {
+TEST(Dag, TransitiveReductionDropsEdgesThatOtherEdgesImply) {
   EXPECT_EQ(dag_of(3, {}).without_implied(), Edges{});
   EXPECT_EQ(dag_of(3, {{0, 1}, {0, 2}, {1, 2}}).without_implied(), (Edges{{0, 1}, {1, 2}}));
   EXPECT_EQ(diamond().without_implied(), diamond().edges());
@@ -107,7 +107,7 @@ std::vector<Ids> all_ancestors(const Dag& dag) {
   return all;
 }
 
-TEST(Dag, TheReductionKeepsAllAncestorsAndHasNoEdgeToSpare) {
+TEST(Dag, TransitiveReductionKeepsAllAncestorsAndNoRedundantEdge) {
   std::mt19937 random(7);
   for (int round = 0; round < 200; ++round) {
     const std::size_t size = 2 + random() % 12;
@@ -122,7 +122,7 @@ TEST(Dag, TheReductionKeepsAllAncestorsAndHasNoEdgeToSpare) {
   }
 }
 
-TEST(Dag, OrdersAHundredThousandVertices) {
+TEST(Dag, TopologicalSortHandlesAHundredThousandVertices) {
   constexpr std::size_t size = 100'000;
   std::mt19937 random(1);
   const Dag dag = dag_of(size, edges_upwards(size, 300'000, random));
@@ -130,7 +130,7 @@ TEST(Dag, OrdersAHundredThousandVertices) {
   EXPECT_FALSE(dag.longest_chain(std::vector<double>(size, 1)).empty());
 }
 
-TEST(Dag, FindsTheCycleOfALongChainWithoutRecursion) {
+TEST(Dag, CycleDetectionHandlesAHundredThousandVertices) {
   constexpr Vertex size = 100'000;
   Edges edges{{size - 1, 0}};
   for (Vertex vertex = 0; vertex + 1 < size; ++vertex) edges.push_back({vertex, vertex + 1});

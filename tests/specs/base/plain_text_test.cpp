@@ -5,23 +5,23 @@
 namespace tbx {
 namespace {
 
-TEST(PlainText, TheLastLineBreakBeginsNoFurtherLine) {
+TEST(PlainText, SplittingLinesIgnoresATrailingNewline) {
   EXPECT_EQ(split_lines("a\nb\n"), (std::vector<std::string_view>{"a", "b"}));
   EXPECT_EQ(split_lines("a\nb"), (std::vector<std::string_view>{"a", "b"}));
   EXPECT_TRUE(split_lines("").empty());
 }
 
-TEST(PlainText, SplittingKeepsEmptyLinesAndCarriageReturns) {
+TEST(PlainText, SplittingLinesKeepsEmptyLinesAndCarriageReturns) {
   EXPECT_EQ(split_lines("\na\r\n\n"), (std::vector<std::string_view>{"", "a\r", ""}));
 }
 
-TEST(PlainText, TrimmingRemovesBlanksOnlyAtBothEnds) {
+TEST(PlainText, TrimmingRemovesOnlyLeadingAndTrailingWhitespace) {
   EXPECT_EQ(trimmed(" \ta b\r\n"), "a b");
   EXPECT_EQ(trimmed(" \r\n"), "");
   EXPECT_EQ(trimmed(""), "");
 }
 
-TEST(PlainText, TrimmingRemovesOnlyTheGivenBlanks) { EXPECT_EQ(trimmed(" \ta\n ", " "), "\ta\n"); }
+TEST(PlainText, TrimmingRemovesOnlyTheGivenCharacters) { EXPECT_EQ(trimmed(" \ta\n ", " "), "\ta\n"); }
 
 }  // namespace
 }  // namespace tbx

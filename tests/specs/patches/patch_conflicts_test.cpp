@@ -15,7 +15,7 @@ struct Case {
 
 std::string document(const std::string& keys) { return "{apiVersion: v1alpha1, kind: " + keys + "}"; }
 
-TEST(PatchConflicts, AConflictNamesTheOlderFieldWithTheSameSettings) {
+TEST(PatchConflicts, AConflictingPatchDocumentNamesTheEquivalentLegacyField) {
   for (const Case& one : std::vector<Case>{
            {document("KubeletConfig, config: {maxPods: 200}"),
             "accept KubeletConfig together with machine.kubelet, which tbx sets"},

@@ -25,7 +25,7 @@ void expect_problems(const std::vector<Case>& cases) { expect_with("version: v1.
 
 std::string document(const std::string& keys) { return "{apiVersion: v1alpha1, kind: " + keys + "}"; }
 
-TEST(PatchFields, ReportsUnknownKeysAtAnyDepth) {
+TEST(PatchFields, PatchValidationReportsUnknownKeysAtAnyDepth) {
   expect_problems({
       {"{machine: {sysctl: {vm.swappiness: \"10\"}}}",
        {"6:24: error: unknown key \"sysctl\": did you mean \"sysctls\"?"}},
@@ -50,7 +50,7 @@ TEST(PatchFields, ReportsUnknownKeysAtAnyDepth) {
   });
 }
 
-TEST(PatchFields, ReportsValuesOfTheWrongType) {
+TEST(PatchFields, PatchValidationReportsValuesOfTheWrongType) {
   expect_problems({
       {"{machine: {network: {nameservers: 1.1.1.1}}}", {"6:34: error: nameservers has to be a list, not a string"}},
       {"{machine: {network: {interfaces: {interface: eth1}}}}",
@@ -79,7 +79,7 @@ TEST(PatchFields, ReportsValuesOfTheWrongType) {
   });
 }
 
-TEST(PatchFields, ChecksFieldsAgainstTheTalosReleaseOfTheFile) {
+TEST(PatchFields, PatchValidationChecksFieldsAgainstTheConfiguredTalosVersion) {
   const std::string trim = document("FilesystemTrimConfig, interval: 168h");
   expect_with("version: v1.14.1", {{trim, {}}});
   expect_with("version: v1.12.12",
@@ -103,7 +103,7 @@ TEST(PatchFields, ChecksFieldsAgainstTheTalosReleaseOfTheFile) {
                  "6:24: warning: unknown key \"sysctl\": did you mean \"sysctls\"?"}}});
 }
 
-TEST(PatchFields, AcceptsEveryFormThatTalosAccepts) {
+TEST(PatchFields, PatchValidationAcceptsTheValueFormsThatTalosAccepts) {
   expect_problems({
       {"{machine: {sysctls: {a: 1, b: true, c: null}, nodeAnnotations: {a/b: 1.10}}}", {}},
       {"{machine: {kubelet: {extraConfig: {anything: [{at: all}]}}}}", {}},
@@ -119,7 +119,7 @@ TEST(PatchFields, AcceptsEveryFormThatTalosAccepts) {
   });
 }
 
-TEST(PatchFields, UnknownSecretsCauseNoProblems) {
+TEST(PatchFields, PatchValidationAcceptsSecretsWhoseValueIsUnavailable) {
   LoadOptions options;
   options.read_variable = [](const std::string&) { return std::string(unknown_secret); };
   const LoadedSpec loaded = load_keys(

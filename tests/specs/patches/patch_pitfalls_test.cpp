@@ -8,7 +8,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-TEST(PatchPitfalls, ReportsFilesAndDisksThatKeepANodeFromStarting) {
+TEST(PatchPitfalls, PatchValidationReportsFilesAndDisksThatKeepANodeFromStarting) {
   const auto file = [](const std::string& keys) { return "patches: [{machine: {files: [{" + keys + "}]}}]"; };
   expect_problems({
       {file("path: /var/etc/note, content: a"),
@@ -38,7 +38,7 @@ TEST(PatchPitfalls, ReportsFilesAndDisksThatKeepANodeFromStarting) {
   });
 }
 
-TEST(PatchPitfalls, WarnsOfTaintsAndLabelsThatAWorkerMayNotSetOnItself) {
+TEST(PatchPitfalls, PatchValidationWarnsOfTaintsAndLabelsThatAKubeletMayNotSet) {
   const std::string control_planes = "controlPlane: ";
   const std::string workers = "workers: ";
   const std::string taints = "{patches: [{machine: {nodeTaints: {dedicated: \"db:NoSchedule\"}}}]}";
@@ -72,7 +72,7 @@ TEST(PatchPitfalls, WarnsOfTaintsAndLabelsThatAWorkerMayNotSetOnItself) {
   });
 }
 
-TEST(PatchPitfalls, ReportsSettingsThatTalosRefusesOnANode) {
+TEST(PatchPitfalls, PatchValidationReportsSettingsThatTalosRejects) {
   expect_problems({
       {"patches: [{machine: {kubelet: {extraConfig: {staticPodPath: /a}}}}]",
        {"5:48: error: Talos itself sets the kubelet's staticPodPath: leave it out"}},

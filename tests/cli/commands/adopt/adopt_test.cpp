@@ -69,7 +69,7 @@ TEST_F(Adopt, AdoptChangesNothingWithoutConfirmation) {
       contains(expect(3, "adopt --sim w.json --yes").out, "the VM talos-hypv-worker-02 has the name of a node"));
 }
 
-TEST_F(Adopt, ShowsWhatScriptsLeftBehindAndDeletesNoneOfIt) {
+TEST_F(Adopt, AdoptListsLeftoversOfSetupScriptsAndDeletesNone) {
   expect(0, "world w.json script-made talos-hypv control-planes=3 workers=2");
   expect(0, "world w.json delete-machine talos-hypv-worker-02");
   expect(0, "world w.json delete-machine talos-hypv-cp-03");

@@ -112,7 +112,7 @@ TEST_F(AdoptWays, StatusShowsTheVmNameOfAnAdoptedNode) {
   EXPECT_TRUE(contains(status, "lab-worker-02                  running"));
 }
 
-TEST_F(AdoptWays, AdoptedNodesCanBeReplacedOneByOne) {
+TEST_F(AdoptWays, ReplacingAnAdoptedNodeDeletesOnlyItsOwnVmAndDisk) {
   make("workers=k8s-a,k8s-b");
   EXPECT_TRUE(contains(expect(0, "adopt --sim w.json --yes").err, "tbx plan lab/cluster.yaml --replace NODE"));
   edit("protect: true", "protect: false");
@@ -123,7 +123,7 @@ TEST_F(AdoptWays, AdoptedNodesCanBeReplacedOneByOne) {
   EXPECT_TRUE(contains(things().dump(), "k8s-b"));
 }
 
-TEST_F(AdoptWays, ScriptMadeRejectsMissingOrDuplicateVmNames) {
+TEST_F(AdoptWays, WorldScriptMadeRejectsEmptyOrDuplicateVmNames) {
   for (const char* names : {"workers=a,a", "workers=a,,b", "workers=", "control-planes=0"}) {
     expect(1, std::string("world w.json script-made lab ") + names);
   }

@@ -6,7 +6,7 @@
 namespace tbx::test {
 namespace {
 
-TEST(LeftBehindText, ListsEachLeftoverWithTheCommandThatRemovesIt) {
+TEST(LeftBehindText, AdoptListsEachLeftoverWithTheCommandThatRemovesIt) {
   EXPECT_EQ(left_by_anns_scripts(), R"(
 Left over from the scripts that made this cluster. tbx deletes none of this. To
 remove what you don't need, run the commands in PowerShell, as administrator:

@@ -42,7 +42,7 @@ struct Refusal {
   std::string id;
 };
 
-TEST_F(Doctor, TellsWhoKeepsPowerShellFromWorking) {
+TEST_F(Doctor, DoctorIdentifiesWhatBlocksPowerShell) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", here("powershell"));
   const std::vector<Refusal> table{
       {"echo '+ FullyQualifiedErrorId : MethodInvocationNotSupportedInConstrainedLanguage' >&2; exit 1",
@@ -59,19 +59,19 @@ TEST_F(Doctor, TellsWhoKeepsPowerShellFromWorking) {
   }
 }
 
-TEST_F(Doctor, WithoutPowerShellNamesTheWayWithoutAHost) {
+TEST_F(Doctor, DoctorSuggestsTheSimulatorIfPowerShellIsMissing) {
   const EnvironmentVariable powershell("TBX_POWERSHELL", "");
   const json found = findings(expect(1, "doctor --format json"));
   ASSERT_EQ(found.size(), 1U) << found;
   EXPECT_EQ(found.at(0).at("command"), "tbx init lab; tbx plan cluster.yaml --sim world.json");
 }
 
-TEST_F(Doctor, TellsAllThatIsWrongWithAFileAsValidateDoes) {
+TEST_F(Doctor, DoctorReportsTheSameClusterFileErrorsAsValidate) {
   write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {memmory: 4Gi}\n");
   EXPECT_EQ(expect(1, "doctor cluster.yaml").err, expect(1, "validate cluster.yaml").err);
 }
 
-TEST_F(Doctor, HoldsAFileAgainstTheSimulatedHost) {
+TEST_F(Doctor, DoctorChecksAClusterFileAgainstTheSimulatedHost) {
   expect(0, "init");
   EXPECT_EQ(expect(0, "doctor --sim w.json").out, "No problems found: tbx apply can start.\n");
   EXPECT_EQ(expect(0, "doctor cluster.yaml --sim w.json").out, "No problems found: tbx apply can start.\n");
@@ -86,7 +86,7 @@ struct Refused {
   std::string rule;
 };
 
-TEST_F(Doctor, NeverSaysThatNothingStandsInTheWayOfAnApplyThatARuleRefuses) {
+TEST_F(Doctor, DoctorNamesTheSafetyRuleThatWouldRefuseAnApply) {
   const std::string spec = "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec:\n  workers: {count: 1}\n";
   for (const Refused& each : std::vector<Refused>{
            {{"raise-alarm lab-cp-01"}, "", "etcd-alarm"},
@@ -111,13 +111,13 @@ TEST_F(Doctor, NeverSaysThatNothingStandsInTheWayOfAnApplyThatARuleRefuses) {
   }
 }
 
-TEST_F(Doctor, SaysWhenTheHostDidNotAnswer) {
+TEST_F(Doctor, DoctorReportsAnUnreachableHostAsNotChecked) {
   expect(0, "world w.json hide hyperv");
   const std::string said = expect(4, "doctor --sim w.json").out;
   EXPECT_TRUE(contains(said, "No problems found, but not everything could be checked.\n\nNot checked:\n  host: "));
 }
 
-TEST_F(Doctor, LetsPlanShowWhatConcernsIt) {
+TEST_F(Doctor, PlanAndApplyWarnOfLowHostMemoryAndPlanPointsToDoctor) {
   expect(0, "init");
   EXPECT_EQ(expect(0, "plan cluster.yaml --sim w.json").err, "");
   expect(0, "world w.json host memory=9Gi");
@@ -134,14 +134,14 @@ std::string unpacked(const std::string& archive) {
   return output ? output->out : output.error().message;
 }
 
-TEST_F(Doctor, SaysWhereAReportCanNotBeWritten) {
+TEST_F(Doctor, DoctorCreatesTheReportFolderOrFailsIfItCannot) {
   write("file", "");
   EXPECT_TRUE(contains(expect(1, "doctor --sim w.json --report file/r.tar.gz").err, "error: cannot "));
   expect(0, "doctor --sim w.json --report new/r.tar.gz");
   EXPECT_TRUE(exists("new/r.tar.gz"));
 }
 
-TEST_F(Doctor, WritesAReportWithoutAnybodysName) {
+TEST_F(Doctor, TheDoctorReportRedactsUserComputerAndClusterNames) {
   const EnvironmentVariable user("USER", "annabel"), computer("COMPUTERNAME", "CONTOSO-PC7");
   expect(0, "init contoso-shop");
   write("cluster.yaml", replaced(read("cluster.yaml"), "grafana.contoso-shop.local", "grafana.contoso.com"));

@@ -11,7 +11,7 @@ struct Told {
   std::string after;
 };
 
-TEST(Pseudonyms, KnownNamesGetPseudonyms) {
+TEST(Pseudonyms, RedactionReplacesKnownClusterUserAndVmNamesWithPseudonyms) {
   Pseudonyms names;
   names.add("cluster", "Contoso-Lab");
   names.add("user", "ann");
@@ -26,7 +26,7 @@ TEST(Pseudonyms, KnownNamesGetPseudonyms) {
   for (const Told& each : table) EXPECT_EQ(names(each.before), each.after);
 }
 
-TEST(Pseudonyms, NamesRecognizedByTheirFormGetStablePseudonyms) {
+TEST(Pseudonyms, RedactionGivesUsersDomainsAndAddressesStablePseudonyms) {
   const std::vector<Told> table{
       {"C:\\Users\\bob\\lab", "C:\\Users\\user-1\\lab"},
       {"{\"p\":\"C:\\\\Users\\\\bob\\\\lab\"}", "{\"p\":\"C:\\\\Users\\\\user-1\\\\lab\"}"},
@@ -45,7 +45,7 @@ TEST(Pseudonyms, NamesRecognizedByTheirFormGetStablePseudonyms) {
   for (const Told& each : table) EXPECT_EQ(names(each.before), each.after);
 }
 
-TEST(Pseudonyms, SecretsAreRemovedAndTheRestOfTheTextStays) {
+TEST(Pseudonyms, RedactionRemovesKeysTokensAndPasswordsAndKeepsOtherText) {
   Pseudonyms names;
   const std::string key = "-----BEGIN EC PRIVATE KEY-----\nMHcCAQEE\nAwEHoUQD\n-----END EC PRIVATE KEY-----";
   EXPECT_EQ(names("a\n" + key + "\nb"), "a\n(secret)\nb");

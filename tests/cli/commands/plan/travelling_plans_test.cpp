@@ -52,7 +52,7 @@ class TravellingPlans : public CommandTest {
   }
 };
 
-TEST_F(TravellingPlans, APlanWithoutSecretsShowsOnlyRealChanges) {
+TEST_F(TravellingPlans, APlanFromASnapshotDoesNotReportUnavailableSecretsAsChanges) {
   const CommandResult plan = expect(0, "plan ci/cluster.yaml --from ci/snapshot.json --detailed-exitcode");
   EXPECT_TRUE(contains(plan.err, "ci/snapshot.json was taken just now ("));
   EXPECT_TRUE(contains(
@@ -65,7 +65,7 @@ TEST_F(TravellingPlans, APlanWithoutSecretsShowsOnlyRealChanges) {
   EXPECT_EQ(added.out.find("brand-new"), std::string::npos);
 }
 
-TEST_F(TravellingPlans, ASnapshotContainsNothingPrivate) {
+TEST_F(TravellingPlans, AnObserveSnapshotContainsNoSecretsPathsOrForeignVmNames) {
   const std::string text = read("ci/snapshot.json");
   const auto snapshot = nlohmann::json::parse(text);
   EXPECT_EQ(schema_violations(snapshot, "observed"), std::vector<std::string>{});
@@ -78,7 +78,7 @@ TEST_F(TravellingPlans, ASnapshotContainsNothingPrivate) {
   }
 }
 
-TEST_F(TravellingPlans, ASavedPlanAppliesUnlessAFactThatItNeedsHasChanged) {
+TEST_F(TravellingPlans, ASavedPlanAppliesUnlessTheStateItDependsOnHasChanged) {
   edit("{count: 1}", "{count: 2}");
   save();
   const std::string world = read("w.json");
@@ -102,7 +102,7 @@ TEST_F(TravellingPlans, ASavedPlanAppliesUnlessAFactThatItNeedsHasChanged) {
   }
 }
 
-TEST_F(TravellingPlans, ASavedPlanNeverDoesMoreThanWasReviewed) {
+TEST_F(TravellingPlans, ASavedPlanIsRefusedIfApplyWouldNeedUnreviewedSteps) {
   edit("{count: 1}", "{count: 2}");
   save();
   const EnvironmentVariable rotated("TBX_TEST_GRAFANA", "catfish-0815");
@@ -124,7 +124,7 @@ TEST_F(TravellingPlans, ASavedPlanIsShownWithoutObservingTheCluster) {
   EXPECT_TRUE(contains(expect(1, "plan pc/plan.json --from ci/snapshot.json").err, "with a cluster file"));
 }
 
-TEST(FactsAge, ASnapshotsAgeUsesTheLargestUnitThatFitsTwice) {
+TEST(FactsAge, SnapshotAgeIsShownInMinutesHoursOrDays) {
   const std::string now = "2026-12-24T12:00:00Z";
   for (const auto& [taken_at, age] : std::vector<std::pair<std::string, std::string>>{
            {"2026-12-24T12:00:30Z", "just now (2026-12-24 12:00 UTC)"},
@@ -146,7 +146,7 @@ TEST_F(TravellingPlans, AMarkdownPlanBeginsWithAMarkerForScripts) {
   }
 }
 
-TEST_F(TravellingPlans, AtMostRefusesAPlanWithAHigherImpact) {
+TEST_F(TravellingPlans, TheAtMostOptionRefusesAPlanWithAHigherImpact) {
   edit("{count: 1}", "{count: 1, cpus: 4}");
   save();
   const std::string world = read("w.json");

@@ -29,7 +29,7 @@ struct LivePageTest : CommandTest {
   LivePage page{arguments};
 };
 
-TEST_F(LivePageTest, ShowsARunOfAnyProcessUntilTheNextCheck) {
+TEST_F(LivePageTest, TheWatchPageShowsAnApplyUntilTheNextClusterCheck) {
   EXPECT_TRUE(contains(page.page(), "tbx is checking the cluster for the first time."));
   page.show("the first look");
   EXPECT_EQ(page.page(), "the first look");
@@ -44,7 +44,7 @@ TEST_F(LivePageTest, ShowsARunOfAnyProcessUntilTheNextCheck) {
   EXPECT_TRUE(contains(page.page(), "<h2>Just now</h2>"));
 }
 
-TEST_F(LivePageTest, HistoryListsAnInterruptedRun) {
+TEST_F(LivePageTest, TheStatusPageHistoryListsAnInterruptedApply) {
   const auto history = [] { return expect(0, "status cluster.yaml --sim w.json --format html").out; };
   expect(0, "apply cluster.yaml --sim w.json --yes");
   EXPECT_TRUE(contains(history(), "<b>tbx apply</b> Everything was done."));

@@ -54,7 +54,7 @@ exit 1
   MetricsSender sender_;
 };
 
-TEST_F(MetricsSenderTest, SendsMetricsAndReportsAnOutageOnce) {
+TEST_F(MetricsSenderTest, WatchSendsMetricsToPrometheusAndReportsAnOutageOnce) {
   send(1);
   EXPECT_EQ(trouble(), "");
   EXPECT_TRUE(contains(read("asked"),
@@ -69,12 +69,12 @@ TEST_F(MetricsSenderTest, SendsMetricsAndReportsAnOutageOnce) {
   EXPECT_EQ(trouble(), "") << "told once";
 }
 
-TEST_F(MetricsSenderTest, SendMetricsIsRefusedWithSimOrOnce) {
+TEST_F(MetricsSenderTest, WatchRejectsSendMetricsTogetherWithSimOrOnce) {
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --send-metrics --sim w.json").err, "a simulated cluster has no"));
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --send-metrics --once").err, "does not work with --once"));
 }
 
-TEST(ReceiverOfMetrics, ErrorNamesWhatTheFileLacksToReceiveMetrics) {
+TEST(ReceiverOfMetrics, SendingMetricsRequiresPrometheusWithRemoteWriteEnabled) {
   EXPECT_TRUE(receiver_of_metrics(small_cluster(1, 1, with_receiver)));
   EXPECT_EQ(receiver_of_metrics(small_cluster(1, 1)).error().message,
             "the cluster has no Prometheus: add the addon monitoring to its file");

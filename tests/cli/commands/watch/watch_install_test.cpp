@@ -41,7 +41,7 @@ class WatchInstall : public CommandTest {
   EnvironmentVariable systemctl_;
 };
 
-TEST_F(WatchInstall, InstallsAndRemovesASystemdUnit) {
+TEST_F(WatchInstall, WatchInstallsAndUninstallsASystemdUnit) {
   const std::string file = "settings/systemd/user/tbx-watch-lab.service";
   const std::string running = "running-tbx-watch-lab.service";
   const std::string folder = std::filesystem::current_path().string();
@@ -64,7 +64,7 @@ TEST_F(WatchInstall, InstallsAndRemovesASystemdUnit) {
   EXPECT_TRUE(contains(expect(0, "watch cluster.yaml --uninstall").err, "There is nothing to remove"));
 }
 
-TEST_F(WatchInstall, RefusesToInstallAWatchThatCouldNeverWork) {
+TEST_F(WatchInstall, WatchInstallRejectsOptionsThatCouldNeverWork) {
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --branch main --install").err, "git rev-parse failed"));
   EXPECT_TRUE(contains(expect(1, "watch cluster.yaml --once --install").err,
                        "--once, --install and --uninstall can't be combined"));
@@ -76,7 +76,7 @@ TEST_F(WatchInstall, RefusesToInstallAWatchThatCouldNeverWork) {
   EXPECT_TRUE(exists("settings/systemd/user/tbx-watch-lab.service")) << "so that it can be removed later";
 }
 
-TEST_F(WatchInstall, StartsTheSameWatchFromAnyFolder) {
+TEST_F(WatchInstall, AnInstalledWatchGetsTheSameOptionsAsTheInstallCommand) {
   const std::string folder = std::filesystem::current_path().string();
   for (const std::string options :
        {"", " --branch main --env A,B --push", " --may restart --between 22:30-06:05 --every 7 --port 9880",
@@ -87,7 +87,7 @@ TEST_F(WatchInstall, StartsTheSameWatchFromAnyFolder) {
   }
 }
 
-TEST(UserUnit, UnitPassesArgumentsUnchanged) {
+TEST(UserUnit, TheSystemdUnitEscapesSpecialCharactersInArguments) {
   EXPECT_TRUE(contains(user_unit("lab", {"/opt/my tools/tbx", R"(100% "$HOME"\n)"}),
                        R"(ExecStart="/opt/my tools/tbx" "100%% \"$$HOME\"\\n")"
                        "\n"));

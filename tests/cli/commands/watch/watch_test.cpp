@@ -64,7 +64,7 @@ class WatchTest : public CommandTest {
   }
 };
 
-TEST_F(WatchTest, AppliesWhatWasMergedWithinItsLimits) {
+TEST_F(WatchTest, WatchAppliesMergedCommitsOnlyWithinItsImpactLimitAndTimeWindow) {
   make_repository();
   EXPECT_EQ(told("--branch main"), "");
   merge(replaced(cluster, "cpus: 2", "cpus: 3"), "three-cpus");
@@ -77,7 +77,7 @@ TEST_F(WatchTest, AppliesWhatWasMergedWithinItsLimits) {
   EXPECT_EQ(told("--branch main"), "");
 }
 
-TEST_F(WatchTest, GoesOnWithTheLastGoodCommit) {
+TEST_F(WatchTest, WatchReportsInvalidCommitsOnceAndDetectsAForcePush) {
   make_repository();
   EXPECT_EQ(told("--branch main"), "");
   const std::vector<std::pair<std::string, std::string>> mistakes{
@@ -98,7 +98,7 @@ TEST_F(WatchTest, GoesOnWithTheLastGoodCommit) {
   EXPECT_TRUE(contains(told("--branch main"), "ha: the history of the branch main was rewritten"));
 }
 
-TEST_F(WatchTest, PushPublishesTheClusterStateToABranch) {
+TEST_F(WatchTest, WatchPushPublishesTheClusterStateToAGitBranch) {
   make_repository();
   expect(0, "world w.json foreign-machine payroll");
   EXPECT_EQ(told("--push"), "");
@@ -111,7 +111,7 @@ TEST_F(WatchTest, PushPublishesTheClusterStateToABranch) {
   expect(0, "plan dev/cluster.yaml --from snapshot.json");
 }
 
-TEST_F(WatchTest, RepairsDriftIfAllowed) {
+TEST_F(WatchTest, WatchRepairsDriftOnlyIfAllowed) {
   make_repository();
   EXPECT_EQ(told(), "");
   expect(0, "world w.json delete-machine ha-worker-02");
@@ -122,7 +122,7 @@ TEST_F(WatchTest, RepairsDriftIfAllowed) {
   EXPECT_EQ(told("--may in-place"), "ha: all is well again\n");
 }
 
-TEST_F(WatchTest, SaysWhichOptionsDoNotFit) {
+TEST_F(WatchTest, WatchRejectsInvalidOptionsAndSaysWhy) {
   const std::vector<std::pair<std::string, std::string>> mistakes{
       {"--may data-loss", "--may"},
       {"--between 22:00-06:00", "--between works only together with --may"},
@@ -136,7 +136,7 @@ TEST_F(WatchTest, SaysWhichOptionsDoNotFit) {
   }
 }
 
-TEST_F(WatchTest, WatchesAClusterOnlyOnceAtATime) {
+TEST_F(WatchTest, ASecondWatchOfTheSameClusterIsRefused) {
   make_repository();
   std::optional<Result<WatchLock>> first = WatchLock::take(watch_lock_file({.file = "w.json"}, "ha", {}), "ha");
   const std::string refused = expect(1, "watch dev/cluster.yaml --sim w.json --once").err;
@@ -146,7 +146,7 @@ TEST_F(WatchTest, WatchesAClusterOnlyOnceAtATime) {
 }
 
 /// tbx is killed before a message leaves, or after, before that is noted.
-TEST_F(WatchTest, LosesNoMessageIfKilledBeforeOrAfterDelivery) {
+TEST_F(WatchTest, WatchLosesNoNotificationIfKilledBeforeOrAfterDelivery) {
   struct Killed {};
   make_repository();
   EXPECT_EQ(told(), "");
@@ -176,7 +176,7 @@ TEST_F(WatchTest, LosesNoMessageIfKilledBeforeOrAfterDelivery) {
 }
 
 /// The program itself is killed at any moment: while it looks, while it tells, while it writes down what it told.
-TEST_F(WatchTest, LosesNoMessageIfTheProcessIsKilledAtAnyMoment) {
+TEST_F(WatchTest, WatchLosesNoNotificationIfKilledAtRandomMoments) {
   constexpr int looks = 80;
   make_repository();
   const std::string watch = built_program() + " watch pc/cluster.yaml --sim w.json --once >>told.txt";

@@ -223,7 +223,7 @@ class EventfulMonth : public WatchedMonth {
 };
 
 /// Ordinarily it ends after the first weekend, which the laptop sleeps through; `make proof` has the whole month.
-TEST_F(EventfulMonth, WatchReportsEachPlantedDriftOnceAndNothingElse) {
+TEST_F(EventfulMonth, WatchReportsEachInjectedDriftOnceAndNothingElse) {
   const bool is_whole = std::getenv("TBX_THOROUGH") != nullptr;
   constexpr int of_the_first_days = 3;
   constexpr int friday = 8;

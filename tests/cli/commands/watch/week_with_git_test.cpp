@@ -183,7 +183,7 @@ TEST_F(WeekWithGit, TheCommandsOfTheGitGuideWork) {
   run("pc", commands("a-week-with-git.md", "Friday").at(0) + "tbx plan cluster.yaml --detailed-exitcode");
 }
 
-TEST_F(WeekWithGit, KeepsOneCommentUpToDate) {
+TEST_F(WeekWithGit, TheCiWorkflowKeepsOnePullRequestCommentUpToDate) {
   follow_monday();
   run("dev", "git switch --quiet --create edits; git push --quiet --set-upstream origin edits; gh pr create --fill");
   EXPECT_TRUE(contains(comment_after("s/count: 1/count: 2/"), "homelab-worker-02"));
@@ -198,7 +198,7 @@ TEST_F(WeekWithGit, KeepsOneCommentUpToDate) {
 }
 
 /// docs/review-a-plan.md. The runner has no _out.
-TEST_F(WeekWithGit, AppliesTheReviewedPlanAfterTheHostRestarted) {
+TEST_F(WeekWithGit, APlanReviewedInCiStillAppliesAfterAHostRestart) {
   follow_monday();
   run("pc", "tbx observe cluster.yaml -o ../dev/snapshot.json");
   const std::string ci = "unset TBX_SIM; ";

@@ -23,7 +23,7 @@ TEST(Findings, UnknownFactsProduceNoFindings) {
   EXPECT_TRUE(findings_of({nothing, here, &spec}).empty());
 }
 
-TEST(Findings, FreeMemoryIsEstimatedFromTheRunningVms) {
+TEST(Findings, DoctorEstimatesFreeMemoryFromTheRunningVms) {
   HostState host;
   host.presence = Presence::present;
   host.memory_mib = 16'384;
@@ -53,7 +53,7 @@ struct FullHost {
   std::string named;
 };
 
-TEST(Findings, TheMemoryFindingNamesOldNodesOfARenamedPool) {
+TEST(Findings, DoctorsLowMemoryFindingNamesNodesNoLongerInTheClusterFile) {
   const std::vector<FullHost> hosts{
       {{{"lab-web-01", "lab"}, {"lab-web-02", "lab"}}, {"lab-shop-01", "lab-shop-02"}, "lab-web-01, lab-web-02"},
       {{{"lab-cp-01", "lab"}, {"lab-web-01", "lab"}}, {"lab-cp-01", "lab-shop-01", "lab-shop-02"}, "lab-web-01"},
@@ -88,13 +88,13 @@ TEST(Findings, TheMemoryFindingNamesOldNodesOfARenamedPool) {
   }
 }
 
-TEST(Findings, AnyPathIsQuotedSafelyForPowerShell) {
+TEST(Findings, DoctorQuotesPathsSafelyForPowerShell) {
   EXPECT_EQ(shell_quoted("C:\\my vms"), "'C:\\my vms'");
   EXPECT_EQ(shell_quoted("it's; $x"), "'it''s; $x'");
   EXPECT_EQ(shell_quoted("\xE2\x80\x99"), "'\xE2\x80\x99\xE2\x80\x99'") << "a quote for PowerShell, too";
 }
 
-TEST(Findings, PathsAreComparedAsWindowsComparesThem) {
+TEST(Findings, DoctorComparesPathsByWindowsRules) {
   EXPECT_TRUE(lies_in("c:/windows/System32", "C:\\Windows"));
   EXPECT_TRUE(lies_in("C:\\Windows\\", "C:\\Windows"));
   EXPECT_FALSE(lies_in("C:\\Windows.old", "C:\\Windows"));
@@ -118,7 +118,7 @@ Diagnosis one_of_each() {
           .tools = {{"talosctl", "v1.13.2", ""}, {"kubectl", "", "kubectl is not there"}, {"helm", "v3.19.0", ""}}};
 }
 
-TEST(Findings, TheTextShowsEachCommandOnItsOwnLine) {
+TEST(Findings, DoctorPrintsEachFixCommandOnItsOwnLine) {
   EXPECT_EQ(diagnosis_to_text(one_of_each(), {.width = 60, .colour = false, .ascii = true}),
             "Found 1 problem that stops tbx apply, and 1 warning.\n"
             "\n"
@@ -141,7 +141,7 @@ TEST(Findings, TheTextShowsEachCommandOnItsOwnLine) {
   EXPECT_EQ(diagnosis_to_text({}, {}), "No problems found: tbx apply can start.\n");
 }
 
-TEST(Findings, TheJsonHasExactlyTheFieldsOfTheSchema) {
+TEST(Findings, DoctorJsonHasExactlyTheFieldsOfItsSchema) {
   const json schema = json::parse(std::ifstream(test::source_root() + "/schemas/doctor.schema.json"));
   const auto expect_fits = [](const json& value, const json& wanted) {
     EXPECT_EQ(value.size(), wanted.at("properties").size());

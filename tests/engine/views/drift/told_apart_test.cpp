@@ -48,7 +48,7 @@ std::string said_by(const Drift& drift, bool (*is_meant)(const DriftedField&)) {
   return field == drift.fields.end() ? "" : field->field + " " + difference_text(*field, {});
 }
 
-TEST(ToldApart, AllViewsSeparateDriftFromEditsAlike) {
+TEST(ToldApart, DriftHtmlPageAndWatchAgreeOnWhatIsDriftAndWhatIsAnEdit) {
   for (const Row& row : rows) {
     const ClusterSpec file = spec_with(row.in_file);
     const Observed found = test::converged_world(spec_with(row.in_cluster));

@@ -36,7 +36,7 @@ std::size_t count(const std::string& text, std::string_view part) {
   return found;
 }
 
-TEST(Page, HeadlineStatesTheClusterHealth) {
+TEST(Page, TheStatusPageHeadlineStatesTheClusterHealth) {
   struct World {
     std::string headline;
     std::function<void(Observed&)> change;
@@ -58,14 +58,14 @@ TEST(Page, HeadlineStatesTheClusterHealth) {
   }
 }
 
-TEST(Page, ANodesBoxShowsItsDifference) {
+TEST(Page, TheStatusPageShowsDriftInTheBoxOfTheAffectedNode) {
   Observed found = test::converged_world(lab());
   test::machine_named(found, "demo-worker-02").cpu_count = 4;
   const std::string box = between(page_about(lab(), found), "title=\"demo-worker-02\">", "</li>");
   EXPECT_NE(box.find("<strong>cpus 4, should&#160;be&#160;2</strong>"), std::string::npos) << box;
 }
 
-TEST(Page, EscapesUntrustedText) {
+TEST(Page, TheStatusPageEscapesUntrustedText) {
   const std::string evil = "</script><script>alert(\"1\")</script><img src=x onerror='alert(2)'>\xE2\x80\xAE";
   Observed found = test::converged_world(lab());
   found.helm.releases[0].ready = Presence::absent;
@@ -78,13 +78,13 @@ TEST(Page, EscapesUntrustedText) {
   EXPECT_TRUE(std::ranges::all_of(page, [](char byte) { return byte == '\n' || (byte >= ' ' && byte <= '~'); }));
 }
 
-TEST(Page, SecurityPolicyAllowsOnlyThePagesScript) {
+TEST(Page, TheContentSecurityPolicyAllowsOnlyTheStatusPagesOwnScript) {
   const std::string page = page_about(lab(), test::converged_world(lab()));
   EXPECT_NE(page.find("default-src 'none'"), std::string::npos);
   EXPECT_EQ(between(page, "script-src '", "'"), script_digest(between(page, "<script>", "</script>")));
 }
 
-TEST(Page, PageStaysSmallForAThousandNodes) {
+TEST(Page, TheStatusPageStaysSmallForAThousandNodes) {
   const ClusterSpec wanted = test::spec_from(
       "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: demo}\n"
       "spec: {controlPlane: {count: 3}, workers: {count: 997}, network: {podSubnet: 10.240.0.0/14}}\n");
@@ -94,7 +94,7 @@ TEST(Page, PageStaysSmallForAThousandNodes) {
   EXPECT_LT(page_about(wanted, found).size(), 300'000U);
 }
 
-TEST(Lanes, ClusterLaneComesFirstAndSimilarNodesShareALane) {
+TEST(Lanes, ThePlanTimelineShowsTheClusterFirstAndGroupsSimilarNodes) {
   const Plan plan = make_plan(test::small_cluster(1, 20, "cilium, metallb, traefik"), test::empty_host());
   const Timeline timeline = timeline_of(plan);
   const std::vector<Lane> lanes = lanes_of(plan, timeline);

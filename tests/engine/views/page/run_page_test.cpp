@@ -27,7 +27,7 @@ std::string headline(RunView view) {
   return page.substr(at, page.find("</h1>") - at);
 }
 
-TEST(RunPage, HeadlineStatesTheProgressOfTheRun) {
+TEST(RunPage, TheProgressPageHeadlineStatesHowFarTheApplyIs) {
   const auto ended = [](ExitCode code) {
     RunRecord over = run();
     over.end = RunEnd{code, "start-machine/lab-cp-01: no answer"};
@@ -40,14 +40,14 @@ TEST(RunPage, HeadlineStatesTheProgressOfTheRun) {
   EXPECT_EQ(headline({ended(ExitCode::interrupted), false, 90}), "tbx apply was stopped: 1 of 3 steps are done.");
 }
 
-TEST(RunPage, ShowsRunningStepsAndEscapesUntrustedText) {
+TEST(RunPage, TheProgressPageShowsRunningStepsAndEscapesUntrustedText) {
   const std::string page = run_page({run(), true, 45});
   EXPECT_NE(page.find("<h2>Just now</h2>"), std::string::npos);
   EXPECT_NE(page.find("for 25 s: its &#60;b&#62;address&#60;/b&#62;"), std::string::npos);
   EXPECT_NE(page.find("cp-01<small> 1/2</small>"), std::string::npos) << "its lane";
 }
 
-TEST(RunPage, PageConnectsOnlyToItsOwnServer) {
+TEST(RunPage, TheProgressPageMayConnectOnlyToItsOwnServer) {
   const std::string page = run_page({run(), true, 45});
   EXPECT_NE(page.find("default-src 'none'"), std::string::npos);
   EXPECT_NE(page.find("connect-src 'self'"), std::string::npos);

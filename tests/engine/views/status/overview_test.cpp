@@ -39,7 +39,7 @@ void hide_kubernetes(Observed& found) {
   found.kubernetes.reason = found.helm.reason = "connection refused";
 }
 
-TEST(Overview, SentenceNamesTheMostImportantProblem) {
+TEST(Overview, TheStatusSummaryNamesTheMostImportantProblem) {
   struct World {
     Life life;
     std::string sentence;
@@ -87,7 +87,7 @@ TEST(Overview, SentenceNamesTheMostImportantProblem) {
   }
 }
 
-TEST(Overview, ListsEachNodeAddonAndRouteWithItsProblem) {
+TEST(Overview, StatusListsEachNodeAddonAndRouteWithItsProblem) {
   Observed found = test::converged_world(lab());
   test::switch_off(found, "lab-worker-02");
   found.helm.releases[1].ready = Presence::absent;
@@ -120,7 +120,7 @@ TEST(Overview, ListsEachNodeAddonAndRouteWithItsProblem) {
   EXPECT_EQ(thing_named(overview, "web.local").address, "http://web.local/");
 }
 
-TEST(Overview, ListsANodeThatTheFileDoesNotName) {
+TEST(Overview, StatusListsANodeThatIsNotInTheClusterFile) {
   ClusterSpec smaller = lab();
   smaller.nodes.pop_back();
   const Overview overview = overview_of(smaller, test::converged_world(lab()));
@@ -130,12 +130,12 @@ TEST(Overview, ListsANodeThatTheFileDoesNotName) {
   EXPECT_EQ(overview.sentence, "lab runs.");
 }
 
-TEST(Overview, SentenceNamesANodeThatDoesNotExistYet) {
+TEST(Overview, TheStatusSummaryNamesANodeThatDoesNotExistYet) {
   EXPECT_EQ(overview_of(test::small_cluster(1, 3), test::converged_world(test::small_cluster(1, 2))).sentence,
             "demo runs. worker-03 does not exist.");
 }
 
-TEST(Overview, SystemsOfAStoppedClusterCountAsObservable) {
+TEST(Overview, StatusReportsNoSystemOfAStoppedClusterAsUnreachable) {
   Observed found = test::converged_world(lab());
   test::put_to_sleep(found);
   for (const SystemOverview& system : overview_of(lab(), found).systems) {
@@ -200,7 +200,7 @@ TEST(Overview, StatusPageAndWatchAgreeThatACordonedNodeIsReadyButNeedsAttention)
   EXPECT_EQ(views.watch, Gravity::differs);
 }
 
-TEST(EtcdText, ShowsTheArithmeticOfTheQuorum) {
+TEST(EtcdText, StatusShowsEtcdMemberHealthAndFailureTolerance) {
   EtcdState etcd;
   EXPECT_EQ(etcd_text(etcd), "unknown");
   etcd.presence = Presence::absent;

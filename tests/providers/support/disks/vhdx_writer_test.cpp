@@ -64,7 +64,7 @@ class VhdxDisk : public testing::Test {
   const test::TemporaryFolder folder_;
 };
 
-TEST_F(VhdxDisk, ADiskHoldsItsDataAndTakesSpaceOnlyForThat) {
+TEST_F(VhdxDisk, AWrittenVhdxHoldsItsDataAndAllocatesNoEmptyBlocks) {
   const std::string disk = small_disk();
   VhdxWriter writer(place("a.vhdx"));
   for (std::size_t at = 0; at < disk.size(); at += 100'000) writer.append(std::string_view(disk).substr(at, 100'000));
@@ -76,7 +76,7 @@ TEST_F(VhdxDisk, ADiskHoldsItsDataAndTakesSpaceOnlyForThat) {
   EXPECT_EQ(fs::file_size(place("a.vhdx")), (20 + 2 * 32) * mebibyte) << "two blocks of three have data";
 }
 
-TEST_F(VhdxDisk, AFullBlockKeepsItsLastByte) {
+TEST_F(VhdxDisk, AFullVhdxBlockKeepsItsLastByte) {
   const std::string disk(32 * mebibyte, 'x');
   VhdxWriter writer(place("a.vhdx"));
   writer.append(disk);
@@ -84,7 +84,7 @@ TEST_F(VhdxDisk, AFullBlockKeepsItsLastByte) {
   EXPECT_EQ(raw_of(place("a.vhdx")).substr(disk.size() - 8), "xxxxxxxx");
 }
 
-TEST_F(VhdxDisk, ACopyOfADiskCanGetAnotherSize) {
+TEST_F(VhdxDisk, AVhdxStaysValidAfterItsSizeAndIdAreOverwritten) {
   VhdxWriter writer(place("a.vhdx"));
   writer.append(small_disk());
   ASSERT_TRUE(writer.finish());
@@ -97,7 +97,7 @@ TEST_F(VhdxDisk, ACopyOfADiskCanGetAnotherSize) {
   qemu("check " + place("a.vhdx").string());
 }
 
-TEST_F(VhdxDisk, AnUnfinishedFileIsNoDisk) {
+TEST_F(VhdxDisk, AnUnfinishedVhdxIsNotRecognizedAsAVirtualDisk) {
   {
     VhdxWriter writer(place("a.vhdx"));
     writer.append(small_disk());
@@ -105,7 +105,7 @@ TEST_F(VhdxDisk, AnUnfinishedFileIsNoDisk) {
   EXPECT_EQ(info(place("a.vhdx"))["format"], "raw") << "only a finished one is a virtual disk to anybody";
 }
 
-TEST_F(VhdxDisk, AFailedWriteNamesThePath) {
+TEST_F(VhdxDisk, AFailedVhdxWriteNamesThePath) {
   VhdxWriter writer(place("no/such/folder.vhdx"));
   writer.append("x");
   const Status finished = writer.finish();
@@ -123,12 +123,12 @@ class UnpackDisk : public VhdxDisk {
   }
 };
 
-TEST_F(UnpackDisk, UnpackingGivesTheDiskThatWasPacked) {
+TEST_F(UnpackDisk, UnpackingAZstdDiskImageGivesAVhdxWithTheSameData) {
   ASSERT_TRUE(unpack_disk(place("disk.zst"), place("a.vhdx"), {}));
   EXPECT_EQ(raw_of(place("a.vhdx")).substr(0, small_disk().size()), small_disk());
 }
 
-TEST_F(UnpackDisk, ATruncatedOrDamagedImageIsRefused) {
+TEST_F(UnpackDisk, ATruncatedOrDamagedDiskImageIsRejected) {
   const std::string packed = read(place("disk.zst"));
   write(place("half.zst"), packed.substr(0, packed.size() / 2));
   std::string damaged = packed;
@@ -143,7 +143,7 @@ TEST_F(UnpackDisk, ATruncatedOrDamagedImageIsRefused) {
 }
 
 /// Only scripts/boot_disk_image.sh runs this test: it names the files, and starts a machine from the result.
-TEST_F(VhdxDisk, DISABLED_UnpacksTheImageThatTheEnvironmentNames) {
+TEST_F(VhdxDisk, DISABLED_UnpacksTheDiskImageNamedByEnvironmentVariables) {
   const char* packed = std::getenv("TBX_PACKED_DISK");
   const char* disk = std::getenv("TBX_VIRTUAL_DISK");
   ASSERT_TRUE(packed != nullptr && disk != nullptr);

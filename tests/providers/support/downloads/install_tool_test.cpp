@@ -36,7 +36,7 @@ struct Stage {
   fs::path place = folder / "new" / "talosctl-1.13.12";
 };
 
-TEST(InstallTool, InstallsAnExecutableAndLeavesNoOtherFile) {
+TEST(InstallTool, InstallingAToolWritesAnExecutableAndLeavesNoOtherFile) {
   Stage stage;
   ASSERT_TRUE(stage.install());
   EXPECT_EQ(read(stage.place), test::program_text("talosctl", "v1.13.12"));
@@ -44,7 +44,7 @@ TEST(InstallTool, InstallsAnExecutableAndLeavesNoOtherFile) {
   EXPECT_EQ(fs::status(stage.place).permissions() & fs::perms::owner_exec, fs::perms::owner_exec);
 }
 
-TEST(InstallTool, AStoppedDownloadKeepsItsBytesAndResumes) {
+TEST(InstallTool, ACancelledToolDownloadKeepsItsPartialFileAndResumes) {
   Stage stage;
   stage.publisher.breaks_off_after = 400;
   stage.publisher.hangs = true;
@@ -63,7 +63,7 @@ TEST(InstallTool, AStoppedDownloadKeepsItsBytesAndResumes) {
   EXPECT_TRUE(stage.publisher.asked().back().ends_with(" from 400"));
 }
 
-TEST(InstallTool, ABrokenDownloadResumesAfterTheServerWasBusy) {
+TEST(InstallTool, AnInterruptedToolDownloadResumesAfterTheServerWasBusy) {
   Stage stage;
   stage.publisher.breaks_off_after = 400;
   stage.publisher.refuses_the_rest = 1;
@@ -72,14 +72,14 @@ TEST(InstallTool, ABrokenDownloadResumesAfterTheServerWasBusy) {
   EXPECT_TRUE(stage.publisher.asked().back().ends_with(" from 800"));
 }
 
-TEST(InstallTool, AnUnwritableFolderIsReportedBeforeAnyDownload) {
+TEST(InstallTool, AnUnwritableToolsFolderIsReportedBeforeAnyDownload) {
   Stage stage;
   std::ofstream(stage.folder / "new") << "no folder";
   EXPECT_TRUE(stage.install().error().message.find("new can't be written: ") != std::string::npos);
   EXPECT_TRUE(stage.publisher.asked().empty());
 }
 
-TEST(InstallTool, AChecksumListWithoutTheFileIsReported) {
+TEST(InstallTool, InstallingAToolFailsIfTheChecksumListHasNoEntryForIt) {
   Stage stage;
   for (auto& [name, bytes] : stage.publisher.files) bytes = "<html>please log in</html>";
   EXPECT_TRUE(stage.install().error().message.find("has no checksum for talosctl-") != std::string::npos);

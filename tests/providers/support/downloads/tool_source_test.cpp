@@ -8,7 +8,7 @@ namespace {
 const Platform windows{"windows", "amd64"};
 const std::string sum(64, 'a');
 
-TEST(ToolSource, ToolsComeFromTheirMakersReleasePages) {
+TEST(ToolSource, ToolDownloadUrlsPointToTheOfficialReleases) {
   const ToolSource talosctl = source_of("talosctl", {1, 13, 12, ""}, windows);
   const std::string talos = "https://github.com/siderolabs/talos/releases/download/v1.13.12/";
   EXPECT_EQ(talosctl.url, talos + "talosctl-windows-amd64.exe");
@@ -22,14 +22,14 @@ TEST(ToolSource, ToolsComeFromTheirMakersReleasePages) {
   EXPECT_EQ(helm.in_archive, "windows-amd64/helm.exe");
 }
 
-TEST(ToolSource, LinuxToolsHaveNoExeEnding) {
+TEST(ToolSource, LinuxToolDownloadsHaveNoExeSuffix) {
   const Platform linux{"linux", "arm64"};
   EXPECT_TRUE(source_of("talosctl", {1, 14, 0, "rc.1"}, linux).url.ends_with("/v1.14.0-rc.1/talosctl-linux-arm64"));
   EXPECT_TRUE(source_of("kubectl", {1, 36, 6, ""}, linux).url.ends_with("/bin/linux/arm64/kubectl"));
   EXPECT_EQ(source_of("helm", {4, 1, 4, ""}, linux).in_archive, "linux-arm64/helm");
 }
 
-TEST(ToolSource, AMirrorsAddressReplacesTheHttpsPrefix) {
+TEST(ToolSource, AToolsMirrorUrlReplacesTheHttpsPrefixOfDownloadUrls) {
   const ToolSource source = source_of("kubectl", {1, 36, 6, ""}, windows);
   const std::string rest = "dl.k8s.io/release/v1.36.6/bin/windows/amd64/kubectl.exe";
   const auto mirrored = at_mirror(source, "https://mirror.example/tbx/");
@@ -38,7 +38,7 @@ TEST(ToolSource, AMirrorsAddressReplacesTheHttpsPrefix) {
   EXPECT_EQ(at_mirror(source, "http://127.0.0.1:8080")->url, "http://127.0.0.1:8080/" + rest);
 }
 
-TEST(ToolSource, AMirrorNeedsHttpsUnlessItIsThisMachine) {
+TEST(ToolSource, AToolsMirrorUrlNeedsHttpsAndMayNotContainCredentials) {
   const ToolSource source = source_of("kubectl", {1, 36, 6, ""}, windows);
   for (const std::string mirror : {"http://mirror.example", "http://127.0.0.1.example", "mirror.example", "ftp://a"}) {
     EXPECT_EQ(at_mirror(source, mirror).error().message, "TBX_TOOLS_MIRROR has to begin with https://") << mirror;
@@ -48,7 +48,7 @@ TEST(ToolSource, AMirrorNeedsHttpsUnlessItIsThisMachine) {
             "into the .netrc of your home folder, which curl reads");
 }
 
-TEST(ToolSource, AChecksumIsFoundInEveryListFormat) {
+TEST(ToolSource, AToolsChecksumIsFoundInEachChecksumFileFormat) {
   EXPECT_EQ(checksum_in(sum, "kubectl"), sum);
   EXPECT_EQ(checksum_in(sum + "\r\n", "kubectl"), sum);
   const std::string list = std::string(64, 'b') + "  talosctl-linux-amd64.sig\n" + std::string(64, 'A') +

@@ -22,7 +22,7 @@ class LeftDrafts : public CommandTest {
   }
 };
 
-TEST_F(LeftDrafts, OnlyDraftsOfDeadProcessesOnThisSystemCountAsLeft) {
+TEST_F(LeftDrafts, OnlyTemporaryFilesOfDeadLocalProcessesCountAsAbandoned) {
   write("disk.new-999999999" + place_of_count(), "");
   write("tool.new-999999999", "of an earlier release");
   write("tool.new-999999999.wsl2", "of another distribution, where it may live");

@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t enough = 1U << 20U;
 const std::string text = std::string(1000, 'x') + '\0' + "end";
 
-TEST(ReadArchive, FindsAFileInEveryTarFormat) {
+TEST(ReadArchive, AFileIsExtractedFromGnuUstarAndPaxArchives) {
   for (const std::string format : {"gnu", "ustar", "pax"}) {
     const std::string archive = test::packed_by_tar("linux-amd64/helm", text, format);
     EXPECT_EQ(file_in_archive(archive, "linux-amd64/helm", enough), text) << format;
@@ -20,25 +20,25 @@ TEST(ReadArchive, FindsAFileInEveryTarFormat) {
   }
 }
 
-TEST(ReadArchive, FindsAFileWhosePathExceedsTarsNameField) {
+TEST(ReadArchive, AFileWhosePathExceedsTheTarNameFieldIsExtracted) {
   const std::string path = std::string(90, 'a') + "/" + std::string(90, 'b');
   EXPECT_EQ(file_in_archive(test::packed_by_tar(path, text, "ustar"), path, enough), text);
 }
 
-TEST(ReadArchive, RefusesAnArchiveThatUnpacksBeyondTheLimit) {
+TEST(ReadArchive, AnArchiveThatUnpacksBeyondTheSizeLimitIsRejected) {
   const std::string archive = test::packed_by_tar("linux-amd64/helm", std::string(enough, 'x'));
   EXPECT_EQ(file_in_archive(archive, "linux-amd64/helm", enough).error().message,
             "the archive is damaged: its data is larger than 1048576 bytes when unpacked, the most that tbx reads");
 }
 
-TEST(ReadArchive, RefusesATruncatedArchive) {
+TEST(ReadArchive, ATruncatedTarArchiveIsRejected) {
   const std::string archive = test::packed_by_tar("a/helm", text);
   for (std::size_t size = 0; size < archive.size(); ++size) {
     EXPECT_FALSE(file_in_archive(archive.substr(0, size), "a/helm", enough)) << size;
   }
 }
 
-TEST(ReadArchive, RefusesDataThatIsNotATarArchive) {
+TEST(ReadArchive, DataThatIsNotAGzippedTarArchiveIsRejected) {
   EXPECT_EQ(file_in_archive("<html>", "a/helm", enough).error().message,
             "the archive is damaged: its data is not complete gzip data");
   EXPECT_EQ(file_in_archive(gzip(std::string(2000, 'x')), "a/helm", enough).error().message,

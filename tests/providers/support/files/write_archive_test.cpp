@@ -16,7 +16,7 @@ class WriteArchive : public CommandTest {
   }
 };
 
-TEST_F(WriteArchive, TarUnpacksTheArchiveToTheSameTexts) {
+TEST_F(WriteArchive, TarExtractsTheOriginalFilesFromAnArchiveThatTbxWrote) {
   const std::string large(70'000, 'x');
   ASSERT_TRUE(write_archive("r.tar.gz", {{"a.txt", "one\n"}, {"empty", ""}, {"b/large", large}}, 1'750'000'000));
   EXPECT_EQ(tar({"-tzf", "r.tar.gz"}), "a.txt\nempty\nb/large\n");
@@ -25,7 +25,7 @@ TEST_F(WriteArchive, TarUnpacksTheArchiveToTheSameTexts) {
   EXPECT_TRUE(contains(tar({"-tvzf", "r.tar.gz", "--utc"}), "2025-06-15"));
 }
 
-TEST_F(WriteArchive, TheSameInputPacksToTheSameBytes) {
+TEST_F(WriteArchive, PackingTheSameFilesGivesAnIdenticalArchive) {
   EXPECT_EQ(pack_archive({{"a", "text"}}, 7), pack_archive({{"a", "text"}}, 7));
 }
 

@@ -44,7 +44,7 @@ class Pages : public testing::Test {
   std::unique_ptr<TextServer> server_ = TextServer::listen(0).value();
 };
 
-TEST_F(Pages, PagesAreServedOnlyForGetOrHeadOnLocalhost) {
+TEST_F(Pages, TheHttpServerAnswersOnlyGetAndHeadRequestsForLocalhost) {
   EXPECT_EQ(answer_to("GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n"),
             "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\nCache-Control: no-store\r\n"
             "X-Content-Type-Options: nosniff\r\nCross-Origin-Resource-Policy: same-origin\r\nConnection: close\r\n"
@@ -65,13 +65,13 @@ TEST_F(Pages, PagesAreServedOnlyForGetOrHeadOnLocalhost) {
   EXPECT_EQ(outcome("GET /metrics"), "200 tbx_things 6");
 }
 
-TEST_F(Pages, TheServerSurvivesMalformedRequests) {
+TEST_F(Pages, TheHttpServerSurvivesMalformedRequests) {
   EXPECT_EQ(answer_to("\x16\x03\x01 no request\r\n\r\n"), "");
   EXPECT_EQ(answer_to("GET /metrics HTTP/1.1\r\nHost: localhost\r\nX: " + std::string(20'000, 'x')), "");
   EXPECT_EQ(outcome("GET /metrics"), "200 tbx_things 5");
 }
 
-TEST_F(Pages, TheServerStopsAtOnceDespiteOpenConnections) {
+TEST_F(Pages, TheHttpServerStopsAtOnceDespiteOpenConnections) {
   std::vector<tcp::socket> silent;
   for (int i = 0; i < 40; ++i) silent.push_back(connected());
   const auto begun = std::chrono::steady_clock::now();
@@ -79,7 +79,7 @@ TEST_F(Pages, TheServerStopsAtOnceDespiteOpenConnections) {
   EXPECT_LT(std::chrono::steady_clock::now() - begun, std::chrono::seconds(2));
 }
 
-TEST_F(Pages, ListeningOnATakenPortIsReported) {
+TEST_F(Pages, TheHttpServerReportsAPortThatIsAlreadyInUse) {
   const auto second = TextServer::listen(server_->port());
   ASSERT_FALSE(second);
   EXPECT_EQ(

@@ -25,7 +25,7 @@ class ArchiveMedium : public CommandTest {
   }
 };
 
-TEST_F(ArchiveMedium, TheMediumKeepsLongNamesContentsAndItsLabel) {
+TEST_F(ArchiveMedium, AWrittenIsoKeepsLongFileNamesContentsAndItsLabel) {
   const std::string name = "imagecache/manifests/registry.k8s.io/kube-apiserver/digest/sha256-" + std::string(64, 'a');
   write("manifest", "{}");
   write("layer", std::string(3'000'000, 'x'));
@@ -39,7 +39,7 @@ TEST_F(ArchiveMedium, TheMediumKeepsLongNamesContentsAndItsLabel) {
   EXPECT_EQ(read("back"), read("layer"));
 }
 
-TEST_F(ArchiveMedium, ACancelledMediumIsNotFilledUp) {
+TEST_F(ArchiveMedium, CancellingAnArchiveWriteDoesNotPadTheFileToFullSize) {
   write("layer", "");
   std::filesystem::resize_file("layer", 200'000'000);
   std::stop_source stop;
@@ -51,7 +51,7 @@ TEST_F(ArchiveMedium, ACancelledMediumIsNotFilledUp) {
   EXPECT_LT(std::filesystem::file_size("lab.cpio"), 5'000'000U);
 }
 
-TEST_F(ArchiveMedium, AnErrorNamesTheFolderWhereFilesAreGathered) {
+TEST_F(ArchiveMedium, AnIsoWriteErrorNamesTheUnusableTemporaryFolder) {
   const EnvironmentVariable temporary("TMPDIR", "/is-not-there");
   write("layer", "x");
   ArchiveWriter medium("medium.iso", ArchiveWriter::Format::iso9660, "TALOS_IMAGES");
@@ -63,7 +63,7 @@ TEST_F(ArchiveMedium, AnErrorNamesTheFolderWhereFilesAreGathered) {
       "folder needs as much free space as the finished file takes. To use another folder, set TMPDIR");
 }
 
-TEST_F(ArchiveMedium, AnErrorNamesTheFileThatCannotBeRead) {
+TEST_F(ArchiveMedium, AnIsoWriteErrorNamesTheUnreadableInputFile) {
   ArchiveWriter medium("medium.iso", ArchiveWriter::Format::iso9660, "TALOS_IMAGES");
   const auto written = medium.add_file("a", "is-not-there", {});
   ASSERT_FALSE(written);

@@ -21,7 +21,7 @@ class Bundle : public CommandTest {
   }
 };
 
-TEST_F(Bundle, UnpackingABundlePutsEachFileInItsPlace) {
+TEST_F(Bundle, UnpackingABundleRestoresItsDiskImageAndChart) {
   const auto files = unpack();
   ASSERT_TRUE(files) << files.error().message;
   EXPECT_EQ(files->size(), 2U);
@@ -29,7 +29,7 @@ TEST_F(Bundle, UnpackingABundlePutsEachFileInItsPlace) {
   EXPECT_EQ(read("there/charts/0a/cilium.tgz"), "a chart");
 }
 
-TEST_F(Bundle, ADamagedBundleChangesNothing) {
+TEST_F(Bundle, UnpackingADamagedBundleFailsAndWritesNoDiskImage) {
   std::string bytes = read("lab.cpio");
   bytes[bytes.find("ddddd")] = 'x';
   write("lab.cpio", bytes);
@@ -39,7 +39,7 @@ TEST_F(Bundle, ADamagedBundleChangesNothing) {
   EXPECT_TRUE(fs::is_empty("there/host"));
 }
 
-TEST_F(Bundle, ATruncatedBundleOrAnotherFileIsRefused) {
+TEST_F(Bundle, ATruncatedBundleOrAFileThatIsNotABundleIsRejected) {
   write("lab.cpio", read("lab.cpio").substr(0, 100'000));
   EXPECT_FALSE(unpack());
   write("lab.cpio", "a text");

@@ -72,7 +72,7 @@ class FetchesImages : public CommandTest {
   FetchingTalosctl talosctl_;
 };
 
-TEST_F(FetchesImages, FetchesChartImagesAndKubernetesImagesOfTheFilesRelease) {
+TEST_F(FetchesImages, FetchPullsChartImagesAndImagesOfTheConfiguredKubernetesVersion) {
   const auto images = fetch();
   ASSERT_TRUE(images) << images.error().message;
   std::ranges::sort(talosctl_.fetched);
@@ -87,7 +87,7 @@ TEST_F(FetchesImages, FetchesChartImagesAndKubernetesImagesOfTheFilesRelease) {
   EXPECT_TRUE(exists("medium.iso"));
 }
 
-TEST_F(FetchesImages, ImagesOutsideKubernetesKeepTheirOwnVersions) {
+TEST_F(FetchesImages, FetchKeepsTheDefaultTagsOfImagesNotVersionedWithKubernetes) {
   talosctl_.recording = "talosctl-releases/1.13.0/image-default";
   spec_.addons.clear();
   ASSERT_TRUE(fetch());
@@ -101,14 +101,14 @@ TEST_F(FetchesImages, ImagesOutsideKubernetesKeepTheirOwnVersions) {
              "registry.k8s.io/networking/kube-network-policies:v1.0.0", "registry.k8s.io/pause:3.10.1"}));
 }
 
-TEST_F(FetchesImages, StoredImagesAreNotFetchedAgain) {
+TEST_F(FetchesImages, CachedContainerImagesAreNotFetchedAgain) {
   ASSERT_TRUE(fetch());
   talosctl_.fetched.clear();
   ASSERT_TRUE(fetch());
   EXPECT_EQ(talosctl_.fetched, Names{});
 }
 
-TEST_F(FetchesImages, AnImageThatArrivesDamagedIsFetchedAgain) {
+TEST_F(FetchesImages, AContainerImageThatArrivesDamagedIsFetchedAgain) {
   talosctl_.comes_damaged = 2;
   const auto images = fetch();
   ASSERT_TRUE(images) << images.error().message;
@@ -116,7 +116,7 @@ TEST_F(FetchesImages, AnImageThatArrivesDamagedIsFetchedAgain) {
   EXPECT_TRUE(std::ranges::all_of(*images, [](const StoredImage& image) { return image.bytes == 1000; }));
 }
 
-TEST_F(FetchesImages, AnImageDamagedOnDiskIsDeletedAndFetchedAgain) {
+TEST_F(FetchesImages, AContainerImageDamagedOnDiskIsDeletedAndFetchedAgain) {
   const auto images = fetch();
   ASSERT_TRUE(images);
   const fs::path layer = fs::directory_iterator(images->front().folder / "blob")->path();
@@ -125,7 +125,7 @@ TEST_F(FetchesImages, AnImageDamagedOnDiskIsDeletedAndFetchedAgain) {
   EXPECT_TRUE(fetch());
 }
 
-TEST_F(FetchesImages, ARefusedImageIsNamedAndNoMediumIsWritten) {
+TEST_F(FetchesImages, FetchNamesAnImageThatTheRegistryRefusesAndWritesNoIso) {
   talosctl_.refused = "quay.io/cilium/cilium:v1.18.5";
   const auto images = fetch();
   ASSERT_FALSE(images);

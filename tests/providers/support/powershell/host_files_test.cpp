@@ -16,7 +16,7 @@ TEST(HostFile, AWindowsPathMapsToTheFolderOfItsDrive) {
   EXPECT_EQ(LocalHostFiles().local_file("C:\\"), "/drives/c/");
 }
 
-TEST(HostFile, APathWithoutADriveIsKept) { EXPECT_EQ(LocalHostFiles().local_file("/iso/a.iso"), "/iso/a.iso"); }
+TEST(HostFile, APathWithoutADriveLetterIsKept) { EXPECT_EQ(LocalHostFiles().local_file("/iso/a.iso"), "/iso/a.iso"); }
 
 #endif
 

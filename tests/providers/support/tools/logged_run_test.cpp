@@ -23,7 +23,7 @@ class RunInTheLog : public CommandTest {
   }
 };
 
-TEST_F(RunInTheLog, RetriesFailuresAndLateRefusalsGetOneLineEachWithoutSecrets) {
+TEST_F(RunInTheLog, TheLogHasOneRedactedLinePerRetryFailureAndRefusal) {
   const Error error{
       .kind = ErrorKind::rejected, .message = "no answer from https://ghp_0123@example.org", .detail = {}};
   EXPECT_TRUE(
@@ -35,7 +35,7 @@ TEST_F(RunInTheLog, RetriesFailuresAndLateRefusalsGetOneLineEachWithoutSecrets) 
                   .starts_with("start-machine/m0 is refused by the rule protected: m0 is protected"));
 }
 
-TEST_F(RunInTheLog, AnApplyLogsItsRoundsAndWhatTheRulesRefused) {
+TEST_F(RunInTheLog, ApplyLogsItsRoundsAndTheStepsThatSafetyRulesRefused) {
   write("cluster.yaml", "apiVersion: tbx/v1\nkind: Cluster\nmetadata: {name: lab}\nspec: {workers: {count: 1}}\n");
   expect(0, "apply cluster.yaml --sim world.json --yes --log first.log");
   EXPECT_TRUE(contains(read("first.log"), " round 1 begins with "));

@@ -33,13 +33,13 @@ class OwnTools : public testing::Test {
   const test::EnvironmentVariable path_{"PATH", (folder_ / "bin").string()};
 };
 
-TEST_F(OwnTools, WithoutOwnToolsThePathIsSearched) {
+TEST_F(OwnTools, TalosctlIsTakenFromThePathIfTbxDownloadedNone) {
   EXPECT_EQ(chosen(), "");
   put(folder_ / "bin" / "talosctl");
   EXPECT_EQ(chosen(), "talosctl");
 }
 
-TEST_F(OwnTools, AFittingOwnToolWinsOverThePath) {
+TEST_F(OwnTools, ACompatibleDownloadedTalosctlIsPreferredToTheOneOnThePath) {
   put(folder_ / "bin" / "talosctl");
   for (const std::string name :
        {"talosctl-1.12.9", "talosctl-1.15.0", "talosctl-1.13.4.part-7", "talosctl-x", "helm-1.13.4"}) {
@@ -50,7 +50,7 @@ TEST_F(OwnTools, AFittingOwnToolWinsOverThePath) {
   EXPECT_EQ(chosen(), "talosctl-1.14.2");
 }
 
-TEST_F(OwnTools, TheToolReleaseThatFitsBestWinsOverANewerOne) {
+TEST_F(OwnTools, TheBestMatchingTalosctlVersionIsPreferredToANewerOne) {
   put_own("talosctl-1.13.9");
   put_own("talosctl-1.13.12");
   put_own("talosctl-1.14.2");
@@ -58,7 +58,7 @@ TEST_F(OwnTools, TheToolReleaseThatFitsBestWinsOverANewerOne) {
   EXPECT_EQ(chosen({1, 14}), "talosctl-1.14.2");
 }
 
-TEST_F(OwnTools, TheNearestReleaseIsUsedIfNoneFits) {
+TEST_F(OwnTools, TheClosestTalosctlVersionIsUsedIfNoneIsCompatible) {
   put_own("talosctl-1.16.0");
   EXPECT_EQ(chosen(), "talosctl-1.16.0");
   put_own("talosctl-1.11.6");
@@ -66,13 +66,13 @@ TEST_F(OwnTools, TheNearestReleaseIsUsedIfNoneFits) {
   EXPECT_EQ(chosen(), "talosctl-1.12.9");
 }
 
-TEST_F(OwnTools, AnEnvironmentVariableWinsOverOwnTools) {
+TEST_F(OwnTools, TheTbxTalosctlVariableOverridesADownloadedTalosctl) {
   put_own("talosctl-1.13.12");
   const test::EnvironmentVariable named("TBX_TALOSCTL", "/elsewhere/my-talosctl");
   EXPECT_EQ(chosen(), "my-talosctl");
 }
 
-TEST_F(OwnTools, ChangingTheReleaseRangeSelectsAnotherTool) {
+TEST_F(OwnTools, ChangingTheRequiredVersionRangeSelectsAnotherTalosctl) {
   put_own("talosctl-1.12.9");
   put_own("talosctl-1.13.12");
   LocalTools tools({{"talosctl", {{1, 13}, {1, 14}}}});

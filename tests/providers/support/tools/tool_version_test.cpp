@@ -16,7 +16,7 @@ TEST(ToolVersion, TheVersionIsFoundInEachToolsOutput) {
   EXPECT_EQ(version_in("no version at all 1.2"), "");
 }
 
-TEST(ToolVersion, TheErrorForAMissingToolNamesItsVariable) {
+TEST(ToolVersion, TheErrorForAMissingToolNamesItsEnvironmentVariable) {
   const EnvironmentVariable nowhere("PATH", "/nowhere");
   EXPECT_EQ(ask_version("kubectl", {"version"}).problem,
             "kubectl was not found: install it with `tbx tools --install`, or set TBX_KUBECTL to its path");
