@@ -12,7 +12,7 @@
 
 namespace tbx {
 
-/// The error says in one sentence what is wrong with the words.
+/// Parses the command's words. An error says in one sentence what is wrong with them.
 tl::expected<Arguments, std::string> arguments_of(const CommandInfo& command, const ParsedWords& words);
 
 /// Splits a list such as `lab-worker-01,lab-worker-02` into its names.

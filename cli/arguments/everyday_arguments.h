@@ -1,4 +1,4 @@
-// Arguments of the commands that help to use a cluster, and of the one that takes a cluster over.
+// Arguments of the commands list, adopt, kubeconfig, open and notify.
 #pragma once
 
 #include <string>

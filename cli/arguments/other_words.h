@@ -1,4 +1,4 @@
-// Words that people know from other tools, and what to type here.
+// Recognizes commands and options that people know from other tools, and says what to type in tbx instead.
 #pragma once
 
 #include <string>
@@ -29,7 +29,7 @@ struct OtherWords {
   std::string_view advice;
   std::string_view needs = {};  ///< if set, the advice applies only to commands that have this option
 };
-/// One row for all words that get the same advice. The first row that fits counts.
+/// Words that get the same advice share a row. The first matching row wins.
 const std::vector<OtherWords>& other_commands();
 const std::vector<OtherWords>& other_options();
 

@@ -29,7 +29,7 @@ struct WatchArguments {
   bool operator==(const WatchArguments&) const = default;
 };
 
-/// The error says in one sentence what is wrong with the words.
+/// Parses the words after `tbx watch`. An error says in one sentence what is wrong with them.
 tl::expected<WatchArguments, std::string> parse_watch(const ParsedWords& words, SimArguments sim);
 
 }  // namespace tbx

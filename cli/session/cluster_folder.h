@@ -1,4 +1,4 @@
-// Where the files of a cluster lie: secrets.yaml, talosconfig, kubeconfig, and etcd's snapshots.
+// Finds the folder of a cluster's files: secrets.yaml, talosconfig, kubeconfig, and etcd's snapshots.
 #pragma once
 
 #include <filesystem>
@@ -25,8 +25,8 @@ Result<std::filesystem::path> open_cluster_folder(const std::string& spec_file, 
 Result<std::filesystem::path> cluster_folder_to_compare(const std::string& spec_file, const SimArguments& sim,
                                                         const std::string& cluster, const Streams& streams);
 
-/// Call this before a change. Makes Git ignore the folder, and claims it against other specs with the same cluster
-/// name.
+/// Call this before a change. Makes Git ignore the folder, and marks it as this spec's, so that another spec with the
+/// same cluster name can't use it.
 void prepare_cluster_folder(const std::filesystem::path& folder, const std::string& spec_file);
 
 }  // namespace tbx

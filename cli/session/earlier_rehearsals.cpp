@@ -43,8 +43,8 @@ Status copy_rehearsal(const fs::path& from, const fs::path& to) {
   return {};
 }
 
-/// Folders that may hold files of the rehearsal: the real cluster's folder, the one where such files were moved to, and
-/// those of other worlds, since this world may be a copy of one.
+/// Lists the folders that may hold the rehearsal's files: the real cluster's folder, the folder that such files were
+/// moved to, and other worlds' folders, since this world may be a copy of another.
 std::vector<fs::path> places_of_rehearsals(const fs::path& real, const fs::path& folder) {
   std::vector<fs::path> places{real, folder_aside(real)};
   const fs::path worlds = folder.parent_path().parent_path();

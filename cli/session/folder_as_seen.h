@@ -1,4 +1,5 @@
-// Plans always call a cluster's folder `_out/<cluster>`. These functions show people its path from the working folder.
+// Plans always write a cluster's folder as `_out/<cluster>`. These functions replace that with the folder's real path,
+// relative to the working folder.
 #pragma once
 
 #include <filesystem>

@@ -14,7 +14,7 @@ namespace tbx {
 
 class DownloadProgress {
  public:
-  /// The progress is the size of `file`.
+  /// Shows the growing size of `file` as the progress.
   DownloadProgress(const Streams& streams, std::filesystem::path file);
   /// Erases the progress line on a terminal.
   ~DownloadProgress();

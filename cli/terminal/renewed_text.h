@@ -1,4 +1,4 @@
-// A text that takes the place of its last version on a terminal.
+// Redraws a text in place on a terminal.
 #pragma once
 
 #include <cstddef>
@@ -9,8 +9,8 @@ namespace tbx {
 
 class RenewedText {
  public:
-  /// Returns the output that draws `text` over its previous version. `rows` is the terminal's height. A text with more
-  /// lines loses its end, and a last line says so. Lines that are too wide are cut.
+  /// Returns the output that draws `text` over its previous version. `rows` is the terminal's height. A longer text is
+  /// truncated, and its last line says so. Lines that are too wide are cut.
   std::string next(std::string_view text, std::size_t rows);
 
  private:

@@ -19,7 +19,7 @@ struct Adoption {
   std::optional<Plan> first_plan;  ///< empty if `file` does not load; an obstacle then says why
 };
 
-/// A pure function, like make_plan. `host` comes from the look that found the cluster.
+/// Works out the adoption. `host` is the host's state when tbx found the cluster. Pure, like make_plan().
 Adoption adoption_of(const FoundCluster& cluster, const HostState& host);
 
 /// The names that tbx gives the nodes, in the order of `cluster.nodes`. The VMs keep their names in Hyper-V.
@@ -34,8 +34,9 @@ bool is_named_like_a_node(const std::string& cluster, const std::string& machine
 /// Writes the cluster file. The file begins with `protect: true`, names the running versions, and holds no secret.
 std::string file_of(const FoundCluster& cluster, const SharedSettings& settings = {});
 
-/// The patch that keeps a pod network which replaced Talos' own, or null if Talos' own runs; the remark then says so in
-/// the file. Without the patch, an apply would make Talos install Flannel again.
+/// Returns the patch that keeps a custom pod network; without it, an apply would make Talos install Flannel again. If
+/// the cluster uses Talos' default network, the patch is null, and network_remark() returns a YAML comment that says
+/// so.
 nlohmann::json network_patch(const FoundCluster& cluster);
 std::string network_remark(const FoundCluster& cluster);
 /// Refuses if the control planes name different pod networks, because the cluster may then run two.
@@ -44,7 +45,7 @@ std::optional<Refusal> why_not_keep_network(const FoundCluster& cluster);
 /// The obstacles that tbx can find without the cluster file.
 std::vector<Refusal> why_not_adopt(const FoundCluster& cluster, const HostState& host);
 
-/// Predicts the facts that a look will find after the adoption. `wanted` is the loaded cluster file.
+/// Predicts the facts that tbx will observe after the adoption. `wanted` is the loaded cluster file.
 Observed as_if_adopted(const FoundCluster& cluster, const HostState& host, const ClusterSpec& wanted);
 
 }  // namespace tbx

@@ -55,7 +55,7 @@ struct ClosedMachine {
 
 struct FoundClusters {
   std::vector<FoundCluster> clusters;  ///< sorted by name, then ID
-  std::vector<ClosedMachine> closed;   ///< VMs whose Talos port is open, sorted by name
+  std::vector<ClosedMachine> closed;   ///< VMs with an open Talos port but no known cluster, sorted by name
   ScriptTraces traces = {};
 };
 

@@ -1,4 +1,4 @@
-// The traces that scripts leave outside their clusters' VMs. A look reports them; left_behind.h judges them.
+// The traces that scripts leave outside their clusters' VMs. Providers collect them, and left_behind.h judges them.
 #pragma once
 
 #include <string>

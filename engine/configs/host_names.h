@@ -17,8 +17,8 @@ class HostNames {
 
   /// The host name of this node.
   std::string of(const std::string& node) const;
-  /// The node with this host name. A stranger's host name that equals the name of one of our nodes gets a suffix, so
-  /// that nobody confuses the two.
+  /// The node with this host name. If a machine that is not ours has a host name equal to one of our node names, it
+  /// gets a suffix, so that the two can't be confused.
   std::string node(const std::string& host_name) const;
 
  private:

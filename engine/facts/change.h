@@ -24,7 +24,7 @@ struct Change {
   std::string field;
   Value from;
   Value to;
-  ChangeKind kind = ChangeKind::other;  ///< no output and no stored file contains it
+  ChangeKind kind = ChangeKind::other;  ///< used only in memory; never printed or stored
   bool operator==(const Change&) const = default;
 };
 

@@ -19,14 +19,15 @@ struct ClusterOnHost {
   std::string made_from;   ///< the full path of the cluster file; empty if an older tbx wrote the marks
   std::string made_on;     ///< the day when the oldest VM was made, "2026-11-03"; empty if unknown
   std::vector<const Machine*> machines;
-  std::vector<const Disk*> disks;  ///< only disks that the look saw: it searches the folder of the file's cluster
+  std::vector<const Disk*> disks;  ///< may be incomplete: tbx searches only the current cluster's disk folder
 };
 
 /// The clusters are sorted by name, then by ID.
 std::vector<ClusterOnHost> clusters_on_host(const HostState& host);
 std::vector<ClusterOnHost> clusters_named(const HostState& host, std::string_view name);
 
-/// The folder that these clusters were made from, if all their marks name another folder than the file's; else empty.
+/// Returns the folder that the first cluster was made from, if all of them were made from a folder other than that of
+/// `wanted`'s file. Otherwise the result is empty.
 std::string_view other_folder(const std::vector<ClusterOnHost>& clusters, const ClusterSpec& wanted);
 
 /// Returns `C:\Users\jo\lab` for `C:\Users\jo\lab\cluster.yaml`.

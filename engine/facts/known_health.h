@@ -1,4 +1,4 @@
-// Derives the host's health from an ordinary look at the cluster, which learns less than `tbx doctor` does.
+// Derives the host's health from the facts that every command observes, which are fewer than `tbx doctor` collects.
 #pragma once
 
 #include "engine/facts/health.h"

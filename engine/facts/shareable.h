@@ -1,4 +1,4 @@
-// Reduces a look to the facts that every reader of the cluster file may see: a snapshot may end up in a public
+// Reduces the observed facts to those that every reader of the cluster file may see: a snapshot may end up in a public
 // repository.
 #pragma once
 

@@ -1,4 +1,4 @@
-// The purpose of a plan, and what that purpose allows. The rules, the looks and the apply loop consult it.
+// The purpose of a plan, and what that purpose allows. The rules, the observers and the apply loop consult it.
 #pragma once
 
 namespace tbx {
@@ -13,7 +13,7 @@ enum class Purpose {
 struct PurposeTraits {
   bool keeps_running = true;   ///< the cluster goes on working: etcd keeps its quorum
   bool deletes_all = false;    ///< the plan may delete nodes that the file names, even the last one
-  bool needs_secrets = false;  ///< the plan writes values into the cluster that the file takes from elsewhere
+  bool needs_secrets = false;  ///< the plan needs the values that the file takes from secrets
 };
 
 constexpr PurposeTraits traits_of(Purpose purpose) {

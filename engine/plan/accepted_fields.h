@@ -1,4 +1,4 @@
-// Hides the differences that the file accepts from the planner.
+// Keeps the planner from seeing the differences that the file accepts.
 #pragma once
 
 #include <vector>

@@ -5,7 +5,7 @@
 
 namespace tbx {
 
-/// A drain belongs to the restart that follows it, and disturbs no more than that.
+/// Returns the action's impact, except that a drain counts at most as a restart, because it is part of one.
 Impact disturbance_of(const Action& action);
 /// The disturbance of the plan's most disruptive step.
 Impact disturbance_of(const Plan& plan);

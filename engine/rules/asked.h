@@ -1,4 +1,4 @@
-// The question that a safety rule gets, and its answer: the checks that passed, and the refusal if there is one.
+// The input of a safety rule, and its result: the checks that passed, and the refusal if there is one.
 #pragma once
 
 #include <map>

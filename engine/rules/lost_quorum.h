@@ -27,7 +27,7 @@ struct Survivor {
   std::string address;  ///< for talosctl's -n
 };
 
-/// How to recover a cluster that has lost its quorum or its data from a snapshot, and how to start over.
+/// For a cluster that has lost its quorum or its data, explains how to restore a snapshot and how to start over.
 /// Source: Talos docs, "Disaster Recovery".
 std::string recovery_advice(const ClusterSpec& wanted, const Survivor& survivor = {});
 

@@ -1,4 +1,4 @@
-// Which versions of Talos and Kubernetes work together. The policy_*.cpp ask these functions.
+// Checks that versions of Talos and Kubernetes work together. The policy_*.cpp files call these rules.
 #pragma once
 
 #include "engine/ops/op.h"
@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Rules version-skew and downgrade: a new node must get versions that work with what runs.
+/// Rules version-skew and downgrade: a new node must get versions that work with those the cluster runs.
 Verdict why_version_does_not_fit(const Asked& asked, const ApplyConfig& op);
 
 /// Rules version-skew and one-disruption: all nodes must run, and their Talos must support the new Kubernetes. An

@@ -26,8 +26,8 @@ std::string image_cache_at_hand(const Planning& planning, const Foundation& base
 Step fetch_images(const Planning& planning, const Foundation& base);
 /// Switches the image cache on in `config` if the node is to take its images from the ISO in its drive.
 void turn_image_cache_on(const NodePlan& node, std::map<std::string, std::string>& config);
-/// Whether the node hangs at boot because somebody ejected the ISO that its running config still reads images from, and
-/// the wanted config would end that.
+/// Whether the node hangs at boot because its running config reads images from an ISO that somebody ejected, and
+/// applying the wanted config would fix that.
 bool waits_for_image_cache(const NodePlan& node, const std::map<std::string, std::string>& wanted);
 /// Ejects the ISOs once everything is ready, except on nodes whose Talos version can't unmount them.
 void release_image_caches(const Planning& planning, const Foundation& base, const Nodes& nodes,

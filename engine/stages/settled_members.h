@@ -13,7 +13,7 @@ const NodePlan* node_named(const Nodes& nodes, const std::string& name);
 /// Whether the disk is ours and a VM has booted from it. False for null.
 bool holds_our_data(const Planning& planning, const Disk* disk);
 
-/// Whether the node's disk holds etcd's data, as far as anybody knows: a Talos that answers says whether there is any.
+/// Whether the node's disk probably holds etcd's data: a VM has booted from it, and Talos does not report it missing.
 bool has_data(const Planning& planning, const std::string& node);
 
 /// Whether the node is a member with data that is off or still booting, so that it may restore etcd's quorum. While the

@@ -1,4 +1,4 @@
-// The steps of making images that need no Hyper-V. They all run on this machine.
+// The image-building steps that don't need Hyper-V. They all run on this machine.
 #pragma once
 
 #include <filesystem>
@@ -10,7 +10,7 @@
 namespace tbx {
 
 struct ImageMakers {
-  /// Makes the virtual disk `vhdx` of a raw disk that was packed with zstd.
+  /// Converts the zstd-compressed raw disk `packed` into the virtual disk `vhdx`.
   std::function<Status(const std::filesystem::path& packed, const std::filesystem::path& vhdx,
                        const std::stop_token& stop)>
       unpack_disk = {};

@@ -1,4 +1,4 @@
-// Brings each message to every receiver of a cluster, once.
+// Delivers each message once to every receiver of a cluster.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ class Courier {
 
   /// `folder` is _out/<cluster>. The receivers are read anew for each message, so `tbx notify` takes effect at once.
   Courier(std::filesystem::path folder, const Carriers& carriers);
-  /// `send` replaces deliver().
+  /// This courier calls `send` instead of deliver().
   Courier(std::filesystem::path folder, Send send) : folder_(std::move(folder)), send_(std::move(send)) {}
 
   /// Succeeds when every receiver has the message or has refused it for good. The refusals go into `refused`, for the

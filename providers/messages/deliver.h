@@ -19,8 +19,8 @@ struct Carriers {
 };
 
 /// Sends the message to one receiver after the other, taking at most 20 s each. Returns the results in the same order.
-/// The error `rejected` lasts until somebody changes something; after any other error, the message may be sent again
-/// with the same ID. An error shows only the host of an address.
+/// Retrying does not help after the error `rejected`; after any other error, the message may be sent again with the
+/// same ID. An error shows only the host of an address.
 std::vector<Status> deliver(const Message& message, const std::vector<Receiver>& receivers, const Carriers& carriers,
                             const std::stop_token& stop = {});
 

@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// Returns the defaults for any host if no times are stored.
+/// Reads the stored times. Returns generic defaults if none are stored.
 HostTimes read_host_times();
 
 /// Notes how long each finished action took, and how fast the boot image was downloaded.

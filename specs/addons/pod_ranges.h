@@ -15,8 +15,8 @@ struct PodRanges {
   std::uint64_t count = 0;      ///< how many nodes can get a range
 };
 
-/// Reads the ranges from the spec and the control plane's patches. Of two subnets, the one with fewer ranges counts.
-/// Empty if the pod network hands out its own ranges instead of Kubernetes.
+/// Reads the ranges from the spec and the control plane's patches. If there are two subnets, the one with fewer ranges
+/// counts. Empty if the pod network hands out its own ranges instead of Kubernetes.
 std::optional<PodRanges> pod_ranges(const ClusterSpec& spec);
 
 /// Widens the subnet until it has ranges for `node_count` nodes, such as "10.244.0.0/22". Pre: the subnet is IPv4.

@@ -53,7 +53,7 @@ class Dag {
   /// `starts`, and every vertex that waits for one of them, directly or not.
   std::vector<Vertex> descendants(const std::vector<Vertex>& starts) const;
 
-  /// All vertices, each after those that it waits for. Of the vertices that could come next, the lowest comes first.
+  /// All vertices, each after those that it waits for. If several vertices could come next, the lowest comes first.
   /// Saved plans depend on this rule.
   std::vector<Vertex> order() const;
   /// The same graph, in which the vertex order[i] has the number i. Pre: `order` has each vertex once.
@@ -61,7 +61,7 @@ class Dag {
 
   /// For each vertex: its own weight plus the weight of the longest chain that waits for it.
   std::vector<double> longest_paths(std::span<const double> weights) const;
-  /// The longest chain of the graph, first to last. Of equally long chains, the one with the lowest vertices wins.
+  /// The longest chain of the graph, first to last. If chains are equally long, the one with the lowest vertices wins.
   std::vector<Vertex> longest_chain(std::span<const double> weights) const;
   /// The longest of the chains that contain `vertex`.
   std::vector<Vertex> longest_chain_through(Vertex vertex, std::span<const double> weights) const;

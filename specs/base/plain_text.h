@@ -1,4 +1,4 @@
-// Takes text apart. The results point into the given text, which has to outlive them.
+// Splits and trims text. The results point into the given text, which has to outlive them.
 #pragma once
 
 #include <string_view>
@@ -6,7 +6,7 @@
 
 namespace tbx {
 
-/// The lines of a text, each without its '\n'. A '\r' stays. The last '\n' begins no further line.
+/// Returns the lines of a text, each without its '\n'. A '\r' is kept. A final '\n' does not add an empty line.
 std::vector<std::string_view> split_lines(std::string_view text);
 
 /// The text without the `blanks` at its start and at its end.

@@ -1,4 +1,4 @@
-// Keeps tbx's histories for people short and recent.
+// Limits the age and length of the histories that tbx shows.
 #pragma once
 
 #include <cstddef>

@@ -27,8 +27,8 @@ enum class KubeconfigEdit {
 };
 
 /// Returns the file's new bytes, in its encoding. Only these entries and the current context change; every other byte
-/// stays. Empty `bytes` make a new file. The error says why the file can't be edited, and is worded to follow "<file>:
-/// ".
+/// stays. Empty `bytes` make a new file. The error says why the file can't be edited, and is worded to follow the
+/// file's name and a colon.
 tl::expected<std::string, std::string> edit_kubeconfig(std::string_view bytes, const KubeconfigEntries& entries,
                                                        KubeconfigEdit edit);
 

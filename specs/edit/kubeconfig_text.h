@@ -13,8 +13,8 @@
 
 namespace tbx {
 
-/// The lists of a kubeconfig. Each entry has a name and a member called like the list, without its last letter:
-/// `clusters` have a `cluster`.
+/// The names of a kubeconfig's lists. Each entry has a name and a member that is named after the list in the singular:
+/// an entry of `clusters` has a `cluster`.
 inline constexpr std::string_view kubeconfig_clusters = "clusters";
 inline constexpr std::string_view kubeconfig_users = "users";
 inline constexpr std::string_view kubeconfig_contexts = "contexts";

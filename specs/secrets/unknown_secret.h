@@ -8,9 +8,9 @@
 
 namespace tbx {
 
-/// Stands for a missing secret. It compares equal to any value, and is never written anywhere. To load a file without a
-/// kind of secret, let LoadOptions::read_variable return this for "!env", "!file" or "sops", which no variable can be
-/// named.
+/// Stands for a missing secret. It compares equal to any value, and is never written anywhere. To skip one kind of
+/// secret when loading a file, make LoadOptions::read_variable return this value for the special name "!env", "!file"
+/// or "sops".
 inline constexpr std::string_view unknown_secret = "secret:unknown";
 
 /// Whether two JSON values are equal, as far as both are known. A fingerprint that an older tbx stored equals today's

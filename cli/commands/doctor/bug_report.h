@@ -1,4 +1,4 @@
-// The archive that people attach to a bug report: what tbx knows about the trouble, without names.
+// Builds the archive that people attach to a bug report. It holds tbx's diagnostics, with all names replaced.
 #pragma once
 
 #include <filesystem>
@@ -18,7 +18,7 @@ struct BugReport {
   const ClusterSpec* spec = nullptr;  ///< null if the user named no cluster file
   const Observed* found = nullptr;    ///< null if the cluster was not observed
   std::filesystem::path call_log;     ///< if empty, tbx takes the newest log beside the cluster file
-  std::filesystem::path own_log;      ///< the calls of this tbx doctor; empty if `call_log` has them
+  std::filesystem::path own_log;      ///< the log of this doctor run's calls; empty if they are in `call_log`
 };
 
 /// Returns the archive's files: findings, versions, the host's answers, the log of calls, the last journal and the

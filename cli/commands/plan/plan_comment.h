@@ -1,4 +1,4 @@
-// A plan as a comment in a pull request, which the next push replaces.
+// Formats a plan as a pull request comment. The comment for the next push replaces it.
 #pragma once
 
 #include <string>

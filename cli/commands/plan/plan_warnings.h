@@ -18,8 +18,7 @@ struct PlannedFrom {
   const Observed& found;
 };
 
-/// Warns about known trouble with the Talos release that runs. If the file names a release, loading it has warned
-/// already.
+/// Warns about known problems of the running Talos release. If the file names a release, the loader has already warned.
 void say_trouble_with_talos(const PlannedFrom& from, const Streams& streams);
 
 /// Warns about the host's problems that the observed state already shows. tbx doctor asks the host for more.

@@ -1,4 +1,4 @@
-// Which tools are there, and whether they fit; as text and as JSON.
+// Finds out which tools are installed and whether their versions fit, and formats the result as text or JSON.
 #pragma once
 
 #include <string>

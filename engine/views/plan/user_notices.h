@@ -1,4 +1,4 @@
-// The first lines of a plan: what its users will notice.
+// Writes the first lines of a plan, which say how the plan will affect the cluster's users.
 #pragma once
 
 #include <string>

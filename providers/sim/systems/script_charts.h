@@ -17,8 +17,8 @@ inline constexpr std::string_view ingress_route = "IngressRoute ";
 /// Installs the charts and routes as the scripts do, with helm upgrade --install and kubectl apply.
 void install_by_scripts(LiveWorld& live, const std::string& cluster_id, bool has_cilium, ScriptIngress ingress);
 
-/// The world holds a cluster only while tbx manages it, and keeps its charts aside until then. This function moves them
-/// into the cluster.
+/// Moves the scripts' charts into the simulated cluster. The world stores them separately until tbx manages the
+/// cluster, because it models a cluster only from then on.
 void bring_back_charts(LiveWorld& live, const std::string& cluster, const std::string& cluster_id);
 /// Moves the charts aside again, and removes the cluster from the world. Pre: the cluster exists.
 void keep_charts_aside(LiveWorld& live, const std::string& cluster);

@@ -23,8 +23,8 @@ struct ScriptMade {
 
 /// The scripts put all disks into this one folder of the host.
 inline constexpr std::string_view folder_of_scripts = "Virtual Hard Disks";
-/// A disk has this prefix before its cluster's name until tbx adopts the cluster. So the world's rules don't mistake
-/// that cluster for a cluster of tbx with the same name.
+/// Until tbx adopts a cluster, its disks record the cluster's name with this prefix. This keeps the world's rules from
+/// mistaking it for a tbx cluster of the same name.
 inline constexpr std::string_view by_scripts = "scripts/";
 
 /// Whether scripts installed the system on this disk.

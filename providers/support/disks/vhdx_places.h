@@ -1,4 +1,4 @@
-// The offsets of the fields that differ in each copy of a virtual disk that tbx wrote.
+// The offsets of the VHDX fields that must be set anew in each copy of a virtual disk that tbx wrote.
 #pragma once
 
 #include <cstdint>

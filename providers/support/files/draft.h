@@ -33,7 +33,7 @@ Status keep_draft(const std::filesystem::path& place);
 /// there meanwhile, and may already use it, that counts as success.
 Status keep_draft_unless_there(const std::filesystem::path& place);
 
-/// "FILE can't be written: no space left on device"
+/// Builds an error such as "FILE can't be written: no space left on device".
 tl::unexpected<Error> cannot_write(const std::filesystem::path& file, const std::error_code& why);
 
 }  // namespace tbx

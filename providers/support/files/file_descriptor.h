@@ -1,4 +1,4 @@
-// Calls on file descriptors that Windows and POSIX spell differently.
+// Wraps the file descriptor functions whose names differ between Windows and POSIX.
 #pragma once
 
 #include <cstddef>

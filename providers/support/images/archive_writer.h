@@ -26,8 +26,8 @@ class ArchiveWriter {
   /// `label` is the volume label of an ISO: at most 32 capitals, digits and _.
   ArchiveWriter(const std::filesystem::path& to, Format format, const std::string& label = {});
 
-  /// Without finish(), the archive stays incomplete. Otherwise libarchive would pad the file that was begun, which may
-  /// take gigabytes.
+  /// Abandons the archive unless finish() was called. The stream is marked as failed, because libarchive would
+  /// otherwise pad the unfinished member, which may write gigabytes.
   ~ArchiveWriter() { stream_.setstate(std::ios::failbit); }
   ArchiveWriter(const ArchiveWriter&) = delete;
   ArchiveWriter& operator=(const ArchiveWriter&) = delete;

@@ -1,4 +1,4 @@
-// Runs a program that takes over the terminal from tbx until it ends.
+// Runs a program in the foreground: it has tbx's terminal until it ends.
 #pragma once
 
 #include <filesystem>
