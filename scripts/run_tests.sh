@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs all tests of one test program, in shards that share the cores, where only the loopback device exists.
-# usage: scripts/run_tests.sh PROGRAM [SHARDS [GTEST_OPTION ...]]     (JOBS shards run at once; default: one for each core)
-# One process for each test would cost more than the tests. The shards and their order are the same on every machine.
+# usage: scripts/run_tests.sh PROGRAM [SHARDS [GTEST_OPTION ...]]
+# One process for each test would cost more than the tests. The shards are the same on every machine. Two run on each
+# core (JOBS), because many tests wait for a port, a timeout or another process.
 set -euo pipefail
 program=$1
 shards=${2:-8}
@@ -31,7 +32,7 @@ export -f run_shard
 export program shards seconds_for_a_shard loopback_only logs
 result=0
 # shellcheck disable=SC2016  # the shell that is started expands it
-seq 0 $((shards - 1)) | xargs -P "${JOBS:-$(nproc)}" -I{} bash -c 'run_shard "$@"' shard {} "$@" || result=1
+seq 0 $((shards - 1)) | xargs -P $((2 * ${JOBS:-$(nproc)})) -I{} bash -c 'run_shard "$@"' shard {} "$@" || result=1
 awk -v name="${program##*/}" -v seconds="$SECONDS" '
   /^\[==========\] [0-9]+ tests? from .* ran/ { ran += $2 }
   /^\[  PASSED  \] [0-9]+ test/ { passed += $4 }
