@@ -19,6 +19,8 @@ shutil.copytree(sys.argv[1] if len(sys.argv) > 1 else BUILT, work + "/moved")  #
 POSH = work + "/moved/posh"
 passed = 0
 failed: list[str] = []
+# A shell starts its background jobs with SIGINT ignored, and the engine would inherit that.
+signal.signal(signal.SIGINT, signal.default_int_handler)
 
 
 def put(name: str, content: str | bytes) -> None:
