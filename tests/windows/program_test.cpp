@@ -46,15 +46,14 @@ class WindowsProgram : public testing::Test {
     if (!folder_.empty()) fs::remove_all(folder_, ignored);
   }
 
-  CommandResult tbx(int code, const std::string& line, double interrupted_after = 0) const {
+  CommandResult tbx(int code, const std::string& line, const std::string& interrupted_at = "") const {
     std::vector<std::string> words = words_of(line);
     words.insert(words.begin(), program_);
-    const std::string seconds = interrupted_after > 0 ? std::to_string(interrupted_after) : "";
-    const auto output =
-        LocalTools().run({.tool = "wine",
-                          .arguments = words,
-                          .environment = {{"TBX_WINE_FOLDER", folder_.string()}, {"TBX_WINE_INTERRUPT", seconds}},
-                          .deadline_seconds = 300});
+    const auto output = LocalTools().run(
+        {.tool = "wine",
+         .arguments = words,
+         .environment = {{"TBX_WINE_FOLDER", folder_.string()}, {"TBX_WINE_INTERRUPT", interrupted_at}},
+         .deadline_seconds = 300});
     if (!output) {
       ADD_FAILURE() << output.error().message;
       return {};
@@ -137,7 +136,7 @@ spec:
 };
 
 TEST_F(WindowsProgramOnAHost, ASecondApplyFinishesAnInterruptedOne) {
-  tbx(130, std::string("apply cluster.yaml --yes") + simulated, 8);
+  tbx(130, std::string("apply cluster.yaml --yes") + simulated, "start  create machine");
   tbx(0, std::string("apply cluster.yaml --yes") + simulated);
   tbx(0, std::string("plan cluster.yaml --detailed-exitcode") + simulated);
   tbx(0, std::string("destroy cluster.yaml --yes") + simulated);

@@ -3,7 +3,7 @@
 # usage: tests/windows/wine.sh PROGRAM [ARGUMENT …]
 #   TBX_WINE_FOLDER    the working folder
 #   TBX_WINE_ENGINE    a PowerShell engine for Linux; powershell.cpp reaches it at the port in TBX_BRIDGE
-#   TBX_WINE_INTERRUPT seconds after which the program gets a Ctrl-C
+#   TBX_WINE_INTERRUPT a text; the program gets a Ctrl-C as soon as it has written this text to stderr
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 wine=$(command -v wine64 || echo /usr/lib/wine/wine64)
@@ -35,9 +35,11 @@ if [[ -n ${TBX_WINE_ENGINE:-} ]]; then
 fi
 cd "${TBX_WINE_FOLDER:-.}"
 if [[ -n ${TBX_WINE_INTERRUPT:-} ]]; then
-  "$wine" "$@" &
+  errors=$(mktemp)
+  trap 'cat "$errors" >&2; rm -f "$errors"' EXIT
+  "$wine" "$@" 2>"$errors" &
   program=$!
-  sleep "$TBX_WINE_INTERRUPT"
+  while kill -0 "$program" 2>/dev/null && ! grep -qF -- "$TBX_WINE_INTERRUPT" "$errors"; do sleep 0.05; done
   kill -INT "$program"
   wait "$program"
 else
