@@ -8,24 +8,18 @@
 
 namespace tbx {
 
-namespace {
-
-/// Finds a VM of this cluster that has run from a fresh copy of the disk image for minutes without getting an address.
-/// Returns null if there is none, or if it is already known whether disk images boot on this host.
-const Machine* silent_copy(const Planning& planning) {
-  if (planning.found.host.disk_images_start != Presence::unknown) {
+const Machine* find_silent_copy(const Observed& found, const Ownership& ours) {
+  if (found.host.disk_images_start != Presence::unknown) {
     return nullptr;
   }
-  const auto& machines = planning.found.host.machines;
+  const auto& machines = found.host.machines;
   const auto is_silent = [&](const Machine& machine) {
-    const Disk* disk = planning.ours.is_ours(machine) ? planning.ours.disk(machine.name) : nullptr;
-    return machine.is_silent && disk != nullptr && is_fresh_copy(*disk);
+    const Disk* disk = machine.is_silent && ours.is_ours(machine) ? ours.disk(machine.name) : nullptr;
+    return disk != nullptr && is_fresh_copy(*disk);
   };
   const auto place = std::ranges::find_if(machines, is_silent);
   return place == machines.end() ? nullptr : &*place;
 }
-
-}  // namespace
 
 std::string arch_of(const Planning& planning) {
   const std::string& arch = planning.wanted.arch.empty() ? planning.found.host.arch : planning.wanted.arch;
@@ -46,7 +40,7 @@ std::string disk_image_name(const Planning& planning, const Foundation& base) {
 bool copies_disk_images(const Planning& planning) {
   const ClusterSpec& wanted = planning.wanted;
   return !wanted.starts_from_iso && wanted.schematic.empty() &&
-         planning.found.host.disk_images_start != Presence::absent && silent_copy(planning) == nullptr;
+         planning.found.host.disk_images_start != Presence::absent && planning.silent_copy == nullptr;
 }
 
 Step image_step(const Planning& planning, Foundation& base, const std::string& image) {
@@ -68,7 +62,7 @@ bool is_to_change_to_iso(const Planning& planning, const NodePlan& node) {
 void change_to_iso(const Planning& planning, Foundation& base, NodePlan& node) {
   const std::string& name = node.spec->name;
   const std::string iso = iso_name(planning, base);
-  const Machine* silent = silent_copy(planning);
+  const Machine* silent = planning.silent_copy;
   const std::string reason = planning.wanted.starts_from_iso ? "the file says that new nodes start from the ISO"
                              : silent != nullptr
                                  ? fmt::format(

@@ -16,6 +16,10 @@
 
 namespace tbx {
 
+/// Finds a VM of this cluster that has run from a fresh copy of the disk image for minutes without getting an address.
+/// Returns null if there is none, or if it is already known whether disk images boot on this host.
+const Machine* find_silent_copy(const Observed& found, const Ownership& ours);
+
 /// What each stage is given: the question, and the builder that takes the actions. What others need to know of its
 /// steps a stage returns, or writes into the nodes.
 struct Planning {
@@ -25,8 +29,9 @@ struct Planning {
   PlanBuilder& builder;
   NodeNetwork network;
   EtcdPhase phase = EtcdPhase::unknown;
-  bool was_bootstrapped = false;  ///< a mark of ours says so
-  Step own_switch = {};           ///< see plan_own_switch()
+  bool was_bootstrapped = false;                               ///< a mark of ours says so
+  Step own_switch = {};                                        ///< see plan_own_switch()
+  const Machine* silent_copy = find_silent_copy(found, ours);  ///< searched once, since every new node asks
   bool kubernetes_known() const { return found.kubernetes.presence != Presence::unknown; }
   bool talos_known() const { return found.talos_presence != Presence::unknown; }
 };
